@@ -8,7 +8,7 @@ import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
-/// A key-value store as a test sees it, to read and to write.
+/// A readable and writable view of a key-value store that hides the timestamps or headers that a test did not request.
 record KeyValuesSeen<K, V>(KeyValueStore<K, Object> store, Seen seen)
         implements KeyValueStore<K, V> {
     @SuppressWarnings("unchecked")

@@ -10,7 +10,7 @@ import moldau.streams.state.TimestampedWindowStoreWithHeaders;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
-/// How a test sees the elements of a store: without what it did not ask for.
+/// Converts between a store's elements and the form that a test requested: plain values, or values with timestamps.
 enum Seen {
     VALUES {
         @Override
@@ -56,7 +56,7 @@ enum Seen {
 
     abstract Object shown(Object element);
 
-    /// What a store keeps if a test puts `shown`.
+    /// Wraps a value that a test puts into the element type of `store`.
     abstract Object stored(Object shown, Object store);
 
     @SuppressWarnings("unchecked")

@@ -10,7 +10,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 import moldau.streams.state.SessionStoreWithHeaders;
 
-/// A session store that keeps headers as a test sees it: without them.
+/// A view of a session store with headers that hides the headers from a test.
 record SessionsSeen<K, V>(SessionStoreWithHeaders<K, V> store) implements SessionStore<K, V> {
     @Override
     public String name() {

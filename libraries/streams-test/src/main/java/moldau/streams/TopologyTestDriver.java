@@ -69,7 +69,8 @@ import org.slf4j.LoggerFactory;
 public class TopologyTestDriver implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyTestDriver.class);
 
-    /// Results that are due by time come at once, not only once a second.
+    /// The driver sets these intervals to 0, so that final window results and outer-join results are emitted
+    /// immediately instead of once a second.
     private static final List<String> EMIT_INTERVALS = List.of(
             StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION,
             StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX);
@@ -189,7 +190,9 @@ public class TopologyTestDriver implements Closeable {
         processAll();
     }
 
-    /// @return false if nobody reads the topic
+    /// Adds a record to the input of the task that reads its topic.
+    ///
+    /// @return false if no source reads the topic
     private boolean enqueue(
             String topic, byte[] key, byte[] value, Headers headers, long timestampMs) {
         boolean isGlobal = globalTopics.contains(topic);
@@ -243,7 +246,7 @@ public class TopologyTestDriver implements Closeable {
         task.logged(Map.of());
     }
 
-    /// Pipes records back into the topology that it wrote to topics which it reads.
+    /// Feeds the topology's output records back in if it also reads their topic, such as a repartition topic.
     private void circulate() {
         for (ProducerRecord<byte[], byte[]> each; (each = written.take()) != null; ) {
             enqueue(each.topic(), each.key(), each.value(), each.headers(), each.timestamp());

@@ -8,7 +8,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// A window store as a test sees it, to read and to write.
+/// A readable and writable view of a window store that hides the timestamps or headers that a test did not request.
 record WindowsSeen<K, V>(WindowStore<K, Object> store, Seen seen) implements WindowStore<K, V> {
     @SuppressWarnings("unchecked")
     static <K, V> WindowStore<K, V> of(WindowStore<?, ?> store, Seen seen) {

@@ -10,7 +10,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.task.TaskOutput;
 
-/// What a task sent, by topic, and what of it goes back into the topology.
+/// Captures the records that a task sends, so that the driver can feed them back and the test can read them by topic.
 final class Written implements TaskOutput {
     private final Map<String, Deque<ProducerRecord<byte[], byte[]>>> byTopic = new HashMap<>();
     private final Deque<ProducerRecord<byte[], byte[]>> fresh = new ArrayDeque<>();
@@ -22,13 +22,14 @@ final class Written implements TaskOutput {
                 key, value, headers));
     }
 
-    /// A topic has one partition here.
+    /// Every topic has one partition in the test driver.
     @Override
     public int partitions(String topic) {
         return 1;
     }
 
-    /// The next record that nobody has looked at yet, or null; it waits for readers from now on.
+    /// Returns the next record that the driver has not handled yet, and queues it for the test to read. Returns null if
+    /// there is none.
     ProducerRecord<byte[], byte[]> take() {
         ProducerRecord<byte[], byte[]> next = fresh.poll();
         if (next != null) {

@@ -13,16 +13,16 @@ import moldau.client.producer.ProducerConfig;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The settings of the clients that an application opens. From weak to strong: the presets of Streams,
-/// what is given plainly, what is given with a client's prefix, and what Streams cannot work without.
+/// Builds the configurations of an application's internal clients. In ascending precedence, values come from the
+/// defaults of Streams, unprefixed settings, settings with a client's prefix, and the values that Streams requires.
 record StreamsClientConfigs(StreamsConfig config) {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsConfig.class);
     private static final int TRANSACTION_TIMEOUT_MS = 10_000;
 
-    /// With more, a batch that is sent again may overtake others unnoticed.
+    /// With more requests in flight, the broker may not detect that a retried batch is out of order.
     private static final int IN_FLIGHT_MAX = 5;
 
-    /// What the leader of the group needs to make topics and share tasks out.
+    /// The settings that the group leader needs to create internal topics and assign tasks.
     private static final List<String> OF_THE_GROUP = List.of(StreamsConfig.APPLICATION_SERVER_CONFIG,
             StreamsConfig.UPGRADE_FROM_CONFIG, StreamsConfig.REPLICATION_FACTOR_CONFIG,
             StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, StreamsConfig.ACCEPTABLE_RECOVERY_LAG_CONFIG,
@@ -44,7 +44,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         return settings;
     }
 
-    /// Of a consumer that reads whole topics, in no group.
+    /// Returns the settings of a consumer that joins no group: the restore consumer or the global consumer.
     Map<String, Object> lonelyConsumer(String prefix, String clientId) {
         Map<String, Object> settings = consumer(prefix, clientId);
         settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
@@ -108,7 +108,8 @@ record StreamsClientConfigs(StreamsConfig config) {
         return given(ProducerConfig.configNames(), StreamsConfig.PRODUCER_PREFIX);
     }
 
-    /// Settings that no table knows go to every client: they are for the program's own plug-ins.
+    /// Returns the user's settings for one client. Unknown settings go to every client, because they are meant for the
+    /// application's plug-ins.
     private Map<String, Object> given(Set<String> known, String prefix) {
         Map<String, Object> settings = withoutNulls(config.originals());
         settings.keySet().removeIf(key -> !known.contains(key) && isOfTheLibrary(key));
@@ -116,7 +117,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         return settings;
     }
 
-    /// A null says nothing, so it does not hide a weaker value.
+    /// Removes null values, so that they do not override a value of lower precedence.
     private static Map<String, Object> withoutNulls(Map<String, Object> given) {
         Map<String, Object> settings = new HashMap<>(given);
         settings.values().removeIf(Objects::isNull);

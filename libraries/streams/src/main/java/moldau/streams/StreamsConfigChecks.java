@@ -6,7 +6,7 @@ import java.util.TreeSet;
 import moldau.client.common.config.ConfigException;
 import moldau.client.producer.ProducerConfig;
 
-/// What settings of an application must have to do with each other.
+/// Checks that an application's settings are consistent with each other.
 final class StreamsConfigChecks {
     private StreamsConfigChecks() {}
 

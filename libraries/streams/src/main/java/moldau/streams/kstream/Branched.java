@@ -13,7 +13,7 @@ public record Branched<K, V>(
         String name, Function<? super KStream<K, V>, ? extends KStream<K, V>> function,
         Consumer<? super KStream<K, V>> consumer) implements NamedOperation<Branched<K, V>> {
 
-    /// Nothing asked for.
+    /// Returns the defaults: no name, function or consumer.
     static <K, V> Branched<K, V> unnamed() {
         return new Branched<>(null, null, null);
     }

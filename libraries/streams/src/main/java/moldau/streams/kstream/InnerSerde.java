@@ -11,7 +11,7 @@ final class InnerSerde {
     private InnerSerde() {
     }
 
-    /// The serde that the setting names, or the older one for both directions, configured; null if none is set.
+    /// Creates and configures the serde that `newer` names, or else the older shared setting. Null if neither is set.
     static Serde<?> named(String newer, Map<String, ?> configs, boolean isKey) {
         String setting = configs.get(newer) != null ? newer : StreamsConfig.WINDOWED_INNER_CLASS_SERDE;
         Object value = configs.get(setting);
@@ -23,7 +23,7 @@ final class InnerSerde {
         return serde;
     }
 
-    /// @throws IllegalArgumentException if both are given and differ, or none
+    /// @throws IllegalArgumentException if the constructor and the setting name different classes, or neither names one
     static void checkGivenOnce(Object given, Object named, String setting) {
         if (given == null && named == null) {
             throw new IllegalArgumentException("The serde of the key in the window is missing: pass"

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/// Functions that do not ask for the key, as those that do, so that each operation exists once.
+/// Adapts functions without a key parameter to the variants with one, so that each operator is implemented only once.
 final class Keyless {
     private Keyless() {
     }

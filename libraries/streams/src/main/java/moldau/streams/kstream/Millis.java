@@ -2,7 +2,7 @@ package moldau.streams.kstream;
 
 import java.time.Duration;
 
-/// Durations as milliseconds, refused with the name of the parameter when they are none.
+/// Converts durations to milliseconds, and rejects invalid ones with a message that names the parameter.
 final class Millis {
     private Millis() {
     }

@@ -6,10 +6,10 @@ import moldau.streams.errors.TopologyException;
 /// The name of an operation's processor. It stays the same when the topology changes, whereas generated names are
 /// numbered by position.
 public final class Named implements NamedOperation<Named> {
-    /// Stands for no name given.
+    /// The placeholder that requests a generated name.
     static final Named GENERATED = new Named(null);
 
-    /// As in names of topics, since names become part of them.
+    /// The same limit as for topic names, because these names become part of them.
     private static final int CHARACTERS_MAX = 249;
 
     private final String name;
@@ -34,7 +34,7 @@ public final class Named implements NamedOperation<Named> {
         return name;
     }
 
-    /// Refuses what could not be part of a topic's name; null means that there is none.
+    /// Rejects a name that cannot be part of a topic name. Null, which means no name, is accepted.
     static void validate(String name) {
         if (name == null) return;
         if (name.isEmpty() || name.equals(".") || name.equals("..") || name.length() > CHARACTERS_MAX

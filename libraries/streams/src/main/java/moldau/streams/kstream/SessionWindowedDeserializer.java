@@ -63,7 +63,7 @@ public final class SessionWindowedDeserializer<T> implements Deserializer<Window
         return new Windowed<>(key, new SessionWindow(start, end));
     }
 
-    /// Of the key in the window; null until one is given or configured.
+    /// Returns the deserializer of the inner key, or null if none has been given or configured.
     Deserializer<T> innerDeserializer() {
         return inner;
     }

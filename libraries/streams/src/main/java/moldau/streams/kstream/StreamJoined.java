@@ -17,7 +17,7 @@ public record StreamJoined<K, V1, V2>(
         boolean loggingEnabled, Map<String, String> topicConfig)
         implements NamedOperation<StreamJoined<K, V1, V2>> {
 
-    /// Nothing asked for.
+    /// Returns the default options.
     static <K, V1, V2> StreamJoined<K, V1, V2> none() {
         return new StreamJoined<>(null, null, null, null, null, null, null, null, true, Map.of());
     }

@@ -80,7 +80,7 @@ public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<
         this.isChangelogTopic = isChangelogTopic;
     }
 
-    /// Of the key in the window; null until one is given or configured.
+    /// Returns the deserializer of the inner key, or null if none has been given or configured.
     Deserializer<T> innerDeserializer() {
         return inner;
     }

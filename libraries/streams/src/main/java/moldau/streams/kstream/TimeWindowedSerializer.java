@@ -63,7 +63,7 @@ public final class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
                 ? inner.serialize(topic, data.key()) : inner.serialize(topic, headers, data.key());
     }
 
-    /// Of the key in the window; null until one is given or configured.
+    /// Returns the serializer of the inner key, or null if none has been given or configured.
     Serializer<T> innerSerializer() {
         return inner;
     }

@@ -22,8 +22,8 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 import moldau.streams.processor.api.RecordMetadata;
 
-/// What both `MockProcessorContext`s are made of, and what stores see of them: a task that never runs. Its stores
-/// have no changelog, and a cache without room.
+/// The shared state of both `MockProcessorContext` classes, and the context that their stores get. The stores have no
+/// changelog, and their cache has size zero.
 public final class MockTask implements StoreContext {
     private final StreamsConfig config;
     private final TaskId taskId;
@@ -47,8 +47,10 @@ public final class MockTask implements StoreContext {
         this.metrics = InstanceMetrics.unreported(Map.of());
     }
 
-    /// @param setter the method of the mock that gives the value
-    /// @throws IllegalStateException if the test has not given it
+    /// Returns a value that the test must have set on the mock.
+    ///
+    /// @param setter the name of the mock's method that sets the value
+    /// @throws IllegalStateException if the value is null
     public static <T> T given(T value, String setter) {
         if (value != null) return value;
         throw new IllegalStateException("The processor asks for something that the test has not said yet. Call "
@@ -75,7 +77,7 @@ public final class MockTask implements StoreContext {
         return given(streamTimeMs, "setCurrentStreamTimeMs");
     }
 
-    /// Null if none of that name was registered.
+    /// Returns the store that was registered under this name, or null.
     @SuppressWarnings("unchecked")
     public <S extends StateStore> S store(String name) {
         return (S) stores.get(name);

@@ -32,29 +32,31 @@ import moldau.streams.engine.store.MemoryShares;
 import moldau.streams.engine.task.UserCode;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 
-/// Opens the clients of an instance, with the settings that [StreamsConfig] has for them. Their names are made as in
-/// Kafka Streams, for quotas and dashboards go by them.
+/// Creates the internal clients of an instance from its [StreamsConfig]. Client ids are formed as in Kafka Streams,
+/// because quotas and dashboards depend on them.
 public final class InnerClients {
-    /// The classic group protocol, in which tasks that stay keep committing while a rebalance waits for a member.
+    /// The classic group protocol, set up so that tasks can keep committing while a rebalance waits for members to
+    /// join.
     public static final GroupMember.Protocol CLASSIC = (context, coordinator, held) ->
             new ClassicMember(context, coordinator, held, List.of()).committingWhileJoining();
 
-    /// Settings that only clients with Kafka's interfaces obey.
+    /// Settings that only `KafkaProducer` and `KafkaConsumer` support, and the plain clients of `moldau.client` do not.
     private static final List<String> HOOKS = List.of("interceptor.classes", "partitioner.class");
     private static final String BRIEF_MS = "5000";
-    /// A member hears of a rebalance by its heartbeat, and a task that moves stands still until all have heard.
+    /// The interval is short because members learn of a rebalance from a heartbeat response, and a migrating task is
+    /// not processed until all of them have.
     private static final String HEARTBEAT_MS = "500";
     private static final String READER_POLL_RECORDS = "10000";
 
     private final StreamsConfig config;
     private final RecordBuffers buffers;
-    /// What the consumers in the group have in common.
+    /// The settings that the main consumers of all threads share.
     private final Map<String, String> ofMembers;
     private final Set<AutoOffsetReset> ownResets;
     private final World world;
     private final KafkaClientSupplier supplier;
 
-    /// @param ownResets the reset policies that some inputs have apart from `auto.offset.reset`
+    /// @param ownResets the offset reset policies with which individual sources override `auto.offset.reset`
     public InnerClients(
             StreamsConfig config, World world, KafkaClientSupplier supplier, Set<AutoOffsetReset> ownResets) {
         this.config = config;
@@ -87,16 +89,16 @@ public final class InnerClients {
         return new Admin(Links.of(world, parsed, parsed.get(AdminSettings.DEFAULT_API_TIMEOUT_MS)));
     }
 
-    /// For an errand after the instance has ended, which is not worth waiting long for.
+    /// Creates an admin client with short timeouts, for a best-effort request after the instance has shut down.
     public static Admin briefAdmin(StreamsConfig config, String instance) {
         Map<String, String> texts = new Given(config.getAdminConfigs(adminId(instance))).texts();
         texts.putAll(Map.of("default.api.timeout.ms", BRIEF_MS, "request.timeout.ms", BRIEF_MS));
         return Admin.open(texts);
     }
 
-    /// The member of the application's group.
+    /// Creates a thread's main consumer, which joins the application's group.
     ///
-    /// @param number of the thread, from 1
+    /// @param number the thread's index, starting at 1
     public TaskConsumer consumer(String thread, int number) {
         Given its = member(consumerId(thread), number);
         if (isPlain(its)) return plain(its);
@@ -107,12 +109,12 @@ public final class InnerClients {
         return new SuppliedTaskConsumer(supplier.getConsumer(all), assignor);
     }
 
-    /// Whether members are consumers of our own making, which can speak another protocol.
+    /// Whether the main consumers are plain clients of `moldau.client`. Only those support a custom group protocol.
     public boolean hasPlainMembers() {
         return isPlain(member("", 1));
     }
 
-    /// As [#consumer(String, int)], by a protocol of the caller's.
+    /// Creates a thread's main consumer with the given group protocol.
     public TaskConsumer consumer(String thread, int number, GroupMember.Protocol protocol) {
         return plain(member(consumerId(thread), number), protocol);
     }
@@ -122,7 +124,7 @@ public final class InnerClients {
         return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getRestoreConsumer(copy(its)), null);
     }
 
-    /// Looks at the last records of changelogs. It sees them as the restore consumer would.
+    /// Creates a consumer for inspecting the last records of changelogs, with the settings of the restore consumer.
     public TaskConsumer tailConsumer(String thread) {
         return restoreConsumer(thread + "-tail");
     }
@@ -132,12 +134,13 @@ public final class InnerClients {
         return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getGlobalConsumer(copy(its)), null);
     }
 
-    /// Follows the changes of a store for one who asked over HTTP.
+    /// Creates a consumer that follows a store's changes for an HTTP query.
     public Consumer queryConsumer(String instance) {
         return Consumer.open(world, restoreReader(instance + "-query-consumer").texts());
     }
 
-    /// @param processId of the instance: under exactly-once, it takes its own transactions over
+    /// @param processId the instance's id. It is part of the `transactional.id`, so that a restarted instance fences
+    ///     its previous producers.
     public TaskProducer producer(String thread, int number, UUID processId) {
         Map<String, Object> settings = config.getProducerConfigs(producerId(thread));
         buffers.limitProducer(settings);
@@ -145,7 +148,7 @@ public final class InnerClients {
         Given its = new Given(settings);
         // A tracing agent sees only what is sent through Kafka's interface.
         if (!isPlain(its) || TracingAgent.IS_PRESENT) {
-            // It is also called while the thread runs, whenever a transaction is aborted.
+            // The supplier is called again whenever a transaction is aborted, because that replaces the producer.
             return new SuppliedTaskProducer(
                     () -> UserCode.call("The client supplier", () -> supplier.getProducer(copy(its))),
                     config.exactlyOnce());
@@ -160,7 +163,8 @@ public final class InnerClients {
 
     private Given member(String clientId, int number) {
         Map<String, Object> settings = memberSettings(clientId, number);
-        // A consumer has one policy for all partitions. Without any it reports them, and the thread resets each.
+        // A consumer has one reset policy for all partitions. With "none" it reports the partitions that have no
+        // offset, and the thread resets each by its source's policy.
         if (ownResets.stream().anyMatch(each -> !each.equals(reset()))) settings.put("auto.offset.reset", "none");
         return new Given(settings);
     }
@@ -177,7 +181,8 @@ public final class InnerClients {
         return reader(config.getRestoreConsumerConfigs(clientId), StreamsConfig.RESTORE_CONSUMER_PREFIX);
     }
 
-    /// A consumer that reads whole topics takes much at a time, and goes on with what retention has left.
+    /// Adjusts the settings of a restore or global consumer: it polls many records at a time, and resets to the
+    /// earliest offset if retention has deleted its position.
     private Given reader(Map<String, Object> settings, String prefix) {
         if (!isGiven("max.poll.records", StreamsConfig.CONSUMER_PREFIX, prefix)) {
             settings.put("max.poll.records", READER_POLL_RECORDS);
@@ -210,7 +215,7 @@ public final class InnerClients {
         });
     }
 
-    /// Opens a client with metrics and reporters of its own, as one of Kafka's has.
+    /// Opens a plain client with its own metrics registry and reporters, as a Kafka client has.
     private static <C> C counted(String namespace, Given its, Function<ClientRegistry, C> open) {
         ClientRegistry registry = new ClientRegistry(namespace, its.texts().get("client.id"), its.values());
         try {
@@ -221,7 +226,7 @@ public final class InnerClients {
         }
     }
 
-    /// Suppliers change the map that they are handed.
+    /// Copies the settings, because a `KafkaClientSupplier` may modify the map that it receives.
     private static Map<String, Object> copy(Given its) {
         return new HashMap<>(its.values());
     }
@@ -232,25 +237,25 @@ public final class InnerClients {
                 && HOOKS.stream().allMatch(each -> texts.getOrDefault(each, "").isEmpty());
     }
 
-    /// Where sources begin that neither have a committed offset nor say it themselves: `auto.offset.reset`.
+    /// Returns the `auto.offset.reset` policy, which applies to sources that have no policy of their own.
     public AutoOffsetReset reset() {
         String policy = ofMembers.get("auto.offset.reset");
         return switch (policy) {
             case "earliest" -> AutoOffsetReset.earliest();
             case "latest" -> AutoOffsetReset.latest();
             case "none" -> AutoOffsetReset.none();
-            // The consumer has refused anything else than by_duration:DURATION.
+            // The consumer has validated the setting, so the only remaining form is by_duration:DURATION.
             default -> AutoOffsetReset.byDuration(Duration.parse(policy.substring(policy.indexOf(':') + 1)));
         };
     }
 
-    /// Whether the threads have names in their group that outlast them: `group.instance.id`.
+    /// Whether the threads are static group members, that is, `group.instance.id` is set.
     public boolean isStatic() {
         return ofMembers.containsKey("group.instance.id");
     }
 
-    /// Whether results go as soon as there is nothing else to do. Not if the program says how long they are to
-    /// wait, and not if nobody may read them before they are committed.
+    /// Whether an idle thread sends its buffered output without waiting for `linger.ms`. It does not if the user has
+    /// set `linger.ms`, or with exactly-once, where output is invisible until the commit anyway.
     public boolean sendsWhenIdle() {
         return !isGiven("linger.ms", StreamsConfig.PRODUCER_PREFIX) && !config.exactlyOnce();
     }

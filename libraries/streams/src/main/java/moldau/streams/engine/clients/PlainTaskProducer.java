@@ -11,7 +11,7 @@ import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.metrics.ClientRegistry;
 
-/// A plain producer, on the loop of the instance.
+/// A [TaskProducer] backed by a `moldau.client` producer that runs on the instance's event loop.
 record PlainTaskProducer(Producer producer, ClientRegistry registry) implements TaskProducer {
     @Override
     public void send(Event event, Receipt receipt) {

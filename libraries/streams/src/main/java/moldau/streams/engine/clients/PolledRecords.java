@@ -15,9 +15,9 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 
-/// What a poll brought of one partition, in the order of offsets.
+/// The records of one partition that a poll returned, in offset order.
 public record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
-    /// Makes records what tasks take, where their bytes lie. For one consumer.
+    /// Builds `ConsumerRecord`s directly from fetched batches. Each consumer needs its own instance.
     static final class Shaping implements Shape<ConsumerRecord<byte[], byte[]>> {
         private Optional<Integer> epoch = Optional.empty();
 
@@ -35,11 +35,11 @@ public record PolledRecords(TopicPartition partition, List<ConsumerRecord<byte[]
         }
     }
 
-    /// @param consumer that was opened with a [Shaping]
+    /// @param consumer must have been opened with a [Shaping]
     @SuppressWarnings("unchecked")
     static List<PolledRecords> poll(Consumer consumer, Duration timeout) {
         ArrayList<PolledRecords> parts = new ArrayList<>();
-        // A poll goes partition by partition.
+        // A poll delivers the records of each partition consecutively.
         consumer.poll(timeout, (partition, record) -> {
             if (parts.isEmpty() || !parts.getLast().partition.equals(partition)) {
                 parts.add(new PolledRecords(partition, new ArrayList<>()));

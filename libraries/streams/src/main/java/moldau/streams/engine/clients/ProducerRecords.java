@@ -7,7 +7,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.producer.ProducerRecord;
 import moldau.wire.batch.Header;
 
-/// Turns what a plain producer sends into what Kafka's does, and back.
+/// Converts between the plain producer's [Event] and Kafka's [ProducerRecord].
 public final class ProducerRecords {
     private ProducerRecords() {}
 

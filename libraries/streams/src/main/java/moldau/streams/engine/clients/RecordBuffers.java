@@ -7,14 +7,17 @@ import moldau.client.config.ProducerSettings;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.MemoryShares;
 
-/// Sizes the buffers of a thread's clients by its part of the memory. What the program has set stays.
+/// Sizes the buffers of a thread's clients from its share of the memory limit. The user's settings are never
+/// overridden.
 record RecordBuffers(MemoryShares shares) {
-    /// A task writes much and waits for nothing: fewer and larger requests cost both sides less.
+    /// The batch size is large because a task writes many records without waiting for responses, and fewer, larger
+    /// requests are cheaper for both client and broker.
     private static final long BATCH_BYTES = 128 << 10;
     private static final long BATCH_BYTES_MIN = 16 << 10;
-    /// A producer keeps the arrays of so many batches for the next ones, each up to twice as large as its batch.
+    /// The size of a producer's pool of reusable arrays, in batches. Each array can be twice as large as its batch.
     private static final int BATCHES_KEPT = 2 * 64;
-    /// What is fetched ahead has half of the share, and is two answers: one is read while the next comes.
+    /// How many fetch responses fit into a thread's input memory. Prefetched data gets half of that memory and consists
+    /// of two responses: one is consumed while the next arrives.
     private static final int ANSWERS = 4;
     private static final int PARTITIONS_IN_ANSWER = 8;
 
@@ -22,14 +25,15 @@ record RecordBuffers(MemoryShares shares) {
         long bytes = shares.output() / InstanceMemory.boundedThreads();
         settings.putIfAbsent(ProducerSettings.BATCH_SIZE.key(),
                 String.valueOf(Math.clamp(bytes / BATCHES_KEPT, BATCH_BYTES_MIN, BATCH_BYTES)));
-        // The largest record must fit.
+        // The producer's buffer must be able to hold the largest allowed record.
         Object request = settings.get(ProducerSettings.MAX_REQUEST_SIZE.key());
         long requestBytes = request == null ? ProducerSettings.MAX_REQUEST_SIZE.preset()
                 : Long.parseLong(request.toString().trim());
         lower(settings, ProducerSettings.BUFFER_MEMORY, Math.max(bytes, requestBytes));
     }
 
-    /// A broker sends the first batch of an answer whatever its size, so no limit is too small.
+    /// Lowers the fetch sizes. No limit can stall the consumer, because a broker returns the first batch of a fetch
+    /// response whatever its size.
     void limitConsumer(Map<String, Object> settings) {
         long bytes = Math.max(BATCH_BYTES, shares.input() / InstanceMemory.boundedThreads() / ANSWERS);
         lower(settings, ConsumerSettings.FETCH_MAX_BYTES, bytes);

@@ -14,10 +14,10 @@ import moldau.client.common.config.ConfigException;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.ConsumerPartitionAssignor;
 
-/// A thread's assignor under Kafka's interface. A supplied consumer makes it by the name of this class, and hands it
-/// its settings, among which is the thread's own.
+/// Adapts a thread's assignor to Kafka's `ConsumerPartitionAssignor`. A consumer from a `KafkaClientSupplier`
+/// instantiates this class by name, and passes it the thread's assignor among the settings.
 public final class SuppliedAssignor implements ConsumerPartitionAssignor, Configurable {
-    /// The name of the assignor in the protocol of groups.
+    /// The assignor's protocol name in JoinGroup requests.
     public static final String LABEL = "stream";
     /// The setting whose value refers to the thread's assignor.
     static final String SETTING = "moldau.streams.assignor";

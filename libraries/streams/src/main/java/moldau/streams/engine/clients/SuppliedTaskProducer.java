@@ -16,7 +16,7 @@ import moldau.client.producer.Producer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A producer with Kafka's interface, as a program's supplier makes it.
+/// A [TaskProducer] backed by a Kafka `Producer` from the application's `KafkaClientSupplier`.
 final class SuppliedTaskProducer implements TaskProducer {
     private static final Logger LOG = LoggerFactory.getLogger(SuppliedTaskProducer.class);
 
@@ -63,7 +63,7 @@ final class SuppliedTaskProducer implements TaskProducer {
 
     @Override
     public void sendNow() {
-        // It has no such call: records wait for linger.ms.
+        // Kafka's Producer interface has no non-blocking flush, so records wait for linger.ms.
     }
 
     @Override
@@ -74,7 +74,8 @@ final class SuppliedTaskProducer implements TaskProducer {
     @Override
     public void abort() {
         if (isInitialized) {
-            // One that is fenced cannot abort, so it is replaced. The new one ends what the old one began.
+            // A fenced producer cannot abort, so it is replaced. The new producer's initTransactions() aborts the open
+            // transaction.
             LOG.debug("The producer is being replaced to abort its transaction");
             producer.close(Duration.ZERO);
             isInitialized = false;

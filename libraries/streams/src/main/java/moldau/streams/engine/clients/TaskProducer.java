@@ -9,30 +9,32 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// What a thread asks of a producer. With a `transactional.id`, a transaction begins by itself.
+/// The producer operations that a stream thread needs. With a `transactional.id`, transactions begin implicitly.
 public interface TaskProducer extends AutoCloseable {
     void send(Event event, Receipt receipt);
 
-    /// Blocks if that is not known yet.
+    /// Returns the topic's partition count, and blocks if its metadata must be fetched first.
     int partitions(String topic);
 
-    /// Lets records go that wait for others to go with them, if it can.
+    /// Sends buffered records without waiting for `linger.ms`, if the producer supports that.
     void sendNow();
 
     void flush();
 
-    /// Gives up the open transaction, also one of an earlier producer of this name. Comes before the first record.
+    /// Aborts the open transaction, including one left by an earlier producer with this `transactional.id`. A
+    /// transactional producer needs this call before its first record.
     void abort();
 
-    /// Commits the transaction, together with what the group has read for it.
+    /// Commits the transaction together with the consumed offsets.
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership);
 
-    /// Whether [#offerCommit] can leave the transaction open. Kafka's producer must abort it after any refusal.
+    /// Whether [#offerCommit] can leave the transaction open when a rebalance rejects the offsets. Kafka's producer
+    /// must abort the transaction after any rejection.
     default boolean survivesRebalances() {
         return false;
     }
 
-    /// As [#commit], while the group rebalances.
+    /// Tries to commit the transaction while the group rebalances.
     ///
     /// @return false if the generation has ended, and the transaction is still open
     default boolean offerCommit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership) {
@@ -40,10 +42,10 @@ public interface TaskProducer extends AutoCloseable {
         return true;
     }
 
-    /// What the client counts. Callable from any thread.
+    /// Returns the producer's metrics. Callable from any thread.
     Map<MetricName, ? extends Metric> metrics();
 
-    /// What records take of `buffer.memory`, by those.
+    /// Returns how many bytes of `buffer.memory` are in use, according to the producer's metrics.
     default long heldBytes() {
         double bytes = 0;
         for (Metric each : metrics().values()) {

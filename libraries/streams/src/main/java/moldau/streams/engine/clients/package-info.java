@@ -1,5 +1,5 @@
-/// The producers and consumers that an instance works with. They are the plain ones of `moldau.client`, on one loop,
-/// unless the program wants Kafka's interfaces between: with a supplier of its own, interceptors or a partitioner.
+/// The internal producers and consumers of an instance. They are the plain clients of `moldau.client` and share one
+/// event loop, unless a custom client supplier, interceptor or partitioner requires Kafka's client interfaces.
 ///
 /// Read [moldau.streams.engine.clients.InnerClients] first.
 package moldau.streams.engine.clients;

@@ -8,8 +8,8 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.store.TakesDefaults;
 
-/// `i8 version` (0; +0x80 without a hash), 16 bytes hash, then the foreign value; nothing if there
-/// is none. The partition decides where the answer goes and is not written.
+/// Serializes the subscription response of a foreign-key join: `i8 version` (0; +0x80 without a hash), a 16-byte hash,
+/// then the foreign value if there is one. The partition only routes the response and is not written.
 final class AnswerSerde<V> implements Serde<Reference.Answer<V>>, TakesDefaults {
     private Serde<V> serde;
 

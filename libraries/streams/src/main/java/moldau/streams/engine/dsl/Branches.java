@@ -10,13 +10,14 @@ import moldau.streams.kstream.BranchedKStream;
 import moldau.streams.kstream.KStream;
 import moldau.streams.kstream.Predicate;
 
-/// A stream that is being divided: one splitting processor with a child for each branch.
+/// Implements [BranchedKStream] as one splitting processor with a child for each branch.
 final class Branches<K, V> implements BranchedKStream<K, V> {
     private final GraphPlace<K, V> splitter;
     private final boolean hasNewKeys;
     private final List<Predicate<? super K, ? super V>> predicates = new ArrayList<>();
     private final List<String> children = new ArrayList<>();
-    /// Not in the order of the branches: programs that walk through it get the same names as ever.
+    /// Deliberately a `HashMap`: with another iteration order, applications that loop over the branches would get
+    /// different generated names.
     private final Map<String, KStream<K, V>> streams = new HashMap<>();
 
     Branches(Flow<K, V> flow, String name) {
@@ -50,7 +51,7 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
 
     private void add(Branched<K, V> branched, int number) {
         String name = splitter.name() + (branched.name() != null ? branched.name() : number);
-        // A number is used up, though none of it is in the name.
+        // The branch consumes an index of the name generator, although its name does not contain it.
         splitter.names().processor(name);
         children.add(name);
         Flow<K, V> branch = new Flow<>(splitter.then(name, GraphStep.Effect.NONE, Stateless.pass(),

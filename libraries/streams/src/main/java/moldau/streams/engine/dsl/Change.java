@@ -1,10 +1,10 @@
 package moldau.streams.engine.dsl;
 
-/// An update of a table's row on its way to other operations.
+/// An update of a table's row, as it is forwarded downstream.
 ///
 /// @param newValue null if the row was deleted
-/// @param oldValue what the row was before; null too if nobody below asked for it
-/// @param isLatest false for an update of a versioned table that a newer one has already replaced
+/// @param oldValue the previous value; also null if no downstream operator needs old values
+/// @param isLatest false for an out-of-order update of a versioned table
 record Change<V>(V newValue, V oldValue, boolean isLatest) {
     Change(V newValue, V oldValue) {
         this(newValue, oldValue, true);

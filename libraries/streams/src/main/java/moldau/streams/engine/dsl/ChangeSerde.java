@@ -11,7 +11,7 @@ import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.store.TakesDefaults;
 import moldau.wire.Varint;
 
-/// An update of a grouped table in its repartition topic. The last byte says what is before it:
+/// Serializes an update of a grouped table for its repartition topic. The last byte identifies the layout:
 ///
 /// | last byte | before it |
 /// |---|---|

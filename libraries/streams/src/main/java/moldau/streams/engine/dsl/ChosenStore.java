@@ -7,8 +7,8 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.VersionedBytesStoreSupplier;
 
-/// The store of an operation's result: what the program asked for, completed by the application's
-/// settings, which are known only when it starts.
+/// Builds the store of a DSL operator. It combines the operator's `Materialized` with the application's settings, which
+/// are known only at startup.
 final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     /// Makes the builder of one kind of store.
     interface Kind {
@@ -24,7 +24,7 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     private boolean logging;
     private Map<String, String> topicConfig;
 
-    /// @param asked for by the program
+    /// @param asked the store options that the application passed to the operator
     /// @param caches whether the store may have a cache
     ChosenStore(String name, Materialized<?, ?, ?> asked, boolean caches, Kind kind) {
         this.name = name;
@@ -47,7 +47,7 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
         return historyMs;
     }
 
-    /// How much longer windows are kept than they can change.
+    /// How much longer the store retains windows than the aggregation needs them.
     long spareMs() {
         return spareMs;
     }

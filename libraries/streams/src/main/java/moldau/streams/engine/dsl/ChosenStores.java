@@ -23,15 +23,15 @@ import moldau.streams.state.VersionedBytesStoreSupplier;
 import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
 
-/// Stores of results, one method for each kind of table.
+/// Creates the store builders for DSL results: key-value, window and session stores.
 final class ChosenStores {
     /// How results of windows are emitted and kept.
     ///
     /// @param sizeMs from the start of a window to its end
     /// @param neededMs how long a window may still change or be read
     record Windowing(long sizeMs, long neededMs, boolean isSliding, EmitStrategy emitStrategy) {
-        /// Results that are emitted once are not held back, except that aligned windows still are in
-        /// the cache: so they are found even when the time has jumped past their retention.
+        /// Whether the store may have a cache. Emit-on-close disables it, except for tumbling and hopping windows:
+        /// their cached results can still be found when stream time jumps past the store's retention.
         private boolean caches() {
             return emitStrategy.type() != EmitStrategy.StrategyType.ON_WINDOW_CLOSE
                     || sizeMs > 0 && !isSliding;
@@ -41,7 +41,7 @@ final class ChosenStores {
     private ChosenStores() {
     }
 
-    /// Rows by key.
+    /// Returns the builder of a key-value store.
     static <K, V> ChosenStore rows(
             String name, Materialized<K, V, KeyValueStore<Bytes, byte[]>> asked,
             Serde<K> keySerde, Serde<V> valueSerde) {
@@ -62,8 +62,7 @@ final class ChosenStores {
         });
     }
 
-    /// Results by key and window. Those that are emitted once, when the window closes, need no
-    /// cache.
+    /// Returns the builder of a window store.
     static <K, V> ChosenStore windows(
             String name, Materialized<K, V, WindowStore<Bytes, byte[]>> asked, Windowing windowing,
             Serde<K> keySerde, Serde<V> valueSerde) {
@@ -83,7 +82,7 @@ final class ChosenStores {
         }).withSpareMs(spareMs(asked, retentionMs, windowing));
     }
 
-    /// Results by key and session.
+    /// Returns the builder of a session store.
     static <K, V> ChosenStore sessions(
             String name, Materialized<K, V, SessionStore<Bytes, byte[]>> asked,
             Windowing windowing, Serde<K> keySerde, Serde<V> valueSerde) {
@@ -103,7 +102,7 @@ final class ChosenStores {
         }).withSpareMs(spareMs(asked, retentionMs, windowing));
     }
 
-    /// A store that the program supplies has a retention of its own.
+    /// Returns by how much the retention exceeds what the windows need. A custom store supplier has its own retention.
     private static long spareMs(Materialized<?, ?, ?> asked, long retentionMs, Windowing windowing) {
         long keptMs = retentionMs;
         if (asked.storeSupplier() instanceof WindowBytesStoreSupplier own) keptMs = own.retentionPeriod();

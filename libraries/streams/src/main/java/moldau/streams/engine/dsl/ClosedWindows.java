@@ -3,8 +3,8 @@ package moldau.streams.engine.dsl;
 import moldau.streams.engine.task.NodeContext;
 import moldau.streams.processor.api.ProcessorContext;
 
-/// Which windows have closed since the last time their final results were emitted. The time up to
-/// which they were is committed with the offsets, so that none comes twice after a restart.
+/// Tracks up to which time final window results have been emitted. That time is committed with the offsets, so that no
+/// result is emitted twice after a restart.
 final class ClosedWindows {
     static final long NEVER = -1;
     private final ProcessorContext<?, ?> context;
@@ -32,9 +32,10 @@ final class ClosedWindows {
         this.lastCloseTime = ((NodeContext) context).notedTime(storeName);
     }
 
-    /// Whether results may be due. Asked once for each record; one yes in an interval, unless results cannot wait.
+    /// Whether to scan the store for closed windows now. Called for each record, it returns true at most once per emit
+    /// interval, unless a closed window could expire from the store sooner.
     ///
-    /// @param closeTime windows that end before have closed
+    /// @param closeTime windows that end before this time have closed
     boolean isDue(long closeTime) {
         long now = context.currentSystemTimeMs();
         if (now < nextWallClockMs && !mayExpire(closeTime)) {
@@ -51,7 +52,7 @@ final class ClosedWindows {
                 && Math.floorDiv(closeTime - sizeMs, advanceMs) > Math.floorDiv(lastCloseTime - sizeMs, advanceMs);
     }
 
-    /// Until when results have been emitted; [#NEVER] if none have.
+    /// Returns the time up to which final results have been emitted, or [#NEVER].
     long last() {
         return lastCloseTime;
     }

@@ -29,7 +29,7 @@ import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.SessionStore;
 import moldau.streams.state.WindowStore;
 
-/// Grouped streams with a common result, as programs handle them.
+/// The implementation of [CogroupedKStream].
 final class CogroupedFlow<K, VOut> implements CogroupedKStream<K, VOut> {
     private static final String PREFIX = "COGROUPKSTREAM-AGGREGATE-";
     private static final EmitStrategy WITH_UPDATES = EmitStrategy.onWindowUpdate();

@@ -12,12 +12,12 @@ import moldau.streams.kstream.Initializer;
 import moldau.streams.kstream.KTable;
 import moldau.streams.processor.ConnectedStoreProvider;
 
-/// Puts an aggregation over several grouped streams together: a processor for each of them, all
-/// with one store, and one that takes their updates.
+/// Builds the nodes of a cogroup: one aggregating processor for each grouped stream, all sharing one store, and one
+/// processor that merges their updates.
 ///
 /// @param <KR> key of the result
 final class Cogrouping<K, KR, VOut> {
-    /// Makes the rows of each stream. They differ by its aggregator only.
+    /// Creates the aggregation for each input stream. The aggregations differ only in their aggregator.
     interface Kind<K, KR, VOut> {
         <V> Rows<KR, VOut> rows(Fold<K, V, VOut> fold, ChosenStore store);
     }
@@ -37,7 +37,7 @@ final class Cogrouping<K, KR, VOut> {
         this.store = store;
     }
 
-    /// The result is windowed and takes late records for so long.
+    /// Marks the result as windowed, with this grace period.
     Cogrouping<K, KR, VOut> closingAfter(long graceMs) {
         closesAfterMs = graceMs;
         return this;
@@ -79,7 +79,7 @@ final class Cogrouping<K, KR, VOut> {
         return kind.rows(Fold.of(initializer, (Aggregator<? super K, V, VOut>) aggregator), store);
     }
 
-    /// Rows that several processors change in one store.
+    /// The result table of a cogroup, whose processors all update the same store.
     private record Together<K, V>(List<Rows<K, V>> parts) implements Rows<K, V> {
         @Override
         public boolean sendOldValues(boolean force) {

@@ -8,8 +8,8 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Rows that are each made of one row of another table: filtered or mapped. Stored only if the
-/// program asked for it; otherwise they are computed again for whoever looks them up.
+/// The result of `KTable.filter` or `mapValues`. It is materialized only if the application requests it; otherwise each
+/// lookup recomputes the row from the parent table.
 final class ComputedRows<K, V, VR>
         implements Rows<K, VR>, ProcessorSupplier<K, Change<V>, K, Change<VR>> {
     private final Rows<K, V> above;
@@ -27,10 +27,10 @@ final class ComputedRows<K, V, VR>
         this.store = store;
     }
 
-    /// Rows of which some are left out. Old values are used where they can be had without a new
-    /// store: then nothing is sent for rows that were out before and still are.
+    /// Creates a filtered table. It uses the parent's old values if they need no additional store, so that it can skip
+    /// tombstones for rows that were already filtered out.
     ///
-    /// @param store null if the program did not ask for one
+    /// @param store null if the result is not materialized
     static <K, V> ComputedRows<K, V, V> filtered(
             Rows<K, V> above, RowLookup.Computation<K, V, V> row, ChosenStore store) {
         ComputedRows<K, V, V> rows = new ComputedRows<>(above, row, true, store);
@@ -38,7 +38,7 @@ final class ComputedRows<K, V, VR>
         return rows;
     }
 
-    /// @param store null if the program did not ask for one
+    /// @param store null if the result is not materialized
     static <K, V, VR> ComputedRows<K, V, VR> mapped(
             Rows<K, V> above, RowLookup.Computation<K, V, VR> row, ChosenStore store) {
         return new ComputedRows<>(above, row, false, store);
@@ -73,7 +73,7 @@ final class ComputedRows<K, V, VR>
         return store != null ? Set.of(store) : Set.of();
     }
 
-    /// A row that is not there stays so, without asking the program.
+    /// Applies the user's function, except to a tombstone, which stays null.
     private VR compute(K key, V value) {
         return value == null ? null : row.of(key, value);
     }
@@ -84,14 +84,14 @@ final class ComputedRows<K, V, VR>
     }
 
     private final class Computing implements Processor<K, Change<V>, K, Change<VR>> {
-        private final boolean skipsNothing;
+        private final boolean dropsEmptyChanges;
         private ProcessorContext<K, Change<VR>> next;
         private RowStore<K, VR> rows;
         private Updates<K, VR> updates;
 
-        /// @param skipsNothing whether an update from nothing to nothing ends here
-        private Computing(boolean skipsNothing) {
-            this.skipsNothing = skipsNothing;
+        /// @param dropsEmptyChanges whether to drop an update whose old and new values are both null
+        private Computing(boolean dropsEmptyChanges) {
+            this.dropsEmptyChanges = dropsEmptyChanges;
         }
 
         @Override
@@ -109,7 +109,7 @@ final class ComputedRows<K, V, VR>
             Change<V> change = record.value();
             VR newValue = compute(key, change.newValue());
             VR oldValue = sendsOldValues ? oldValue(key, change) : null;
-            if (skipsNothing && sendsOldValues && newValue == null && oldValue == null) {
+            if (dropsEmptyChanges && sendsOldValues && newValue == null && oldValue == null) {
                 return;
             }
             if (rows == null) {

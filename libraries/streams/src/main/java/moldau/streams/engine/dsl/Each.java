@@ -5,11 +5,11 @@ import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 
-/// A processor that keeps nothing between records.
+/// A stateless processor that applies one action to each record.
 final class Each<KIn, VIn, KOut, VOut> implements Processor<KIn, VIn, KOut, VOut> {
-    /// What becomes of a record.
+    /// The action that processes one record.
     interface Deed<KIn, VIn, KOut, VOut> {
-        /// @param next takes what is forwarded
+        /// @param next the context through which to forward results
         void on(Record<KIn, VIn> record, ProcessorContext<KOut, VOut> next);
     }
 

@@ -3,9 +3,8 @@ package moldau.streams.engine.dsl;
 import java.util.Map;
 import moldau.streams.StreamsConfig;
 
-/// How often an operation looks in its store for results that are due by time. Each look reads the
-/// store, so that doing it for every record would cost more than it brings. Tests want it every
-/// time: the test driver sets these intervals to 0.
+/// How often an operator scans its store for final window results or expired outer-join records. A scan for every
+/// record would be too expensive. The test driver sets these intervals to 0, so that tests get results immediately.
 enum EmitInterval {
     WINDOWS(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION),
     OUTER_JOINS(StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX);

@@ -40,14 +40,14 @@ import moldau.streams.processor.api.FixedKeyProcessorSupplier;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.KeyValueStore;
 
-/// A stream as programs handle it.
+/// The implementation of [KStream].
 final class Flow<K, V> implements KStream<K, V> {
     private final GraphPlace<K, V> at;
     private final boolean hasNewKeys;
-    /// Made for the first join, and used by all that name no topic of their own.
+    /// The repartition step of this stream's first join. Later joins reuse it unless they name their own topic.
     private GraphStep repartition;
 
-    /// @param hasNewKeys whether equal keys may lie in different partitions
+    /// @param hasNewKeys whether an upstream operator may have changed the keys, so that a repartition is required
     Flow(GraphPlace<K, V> at, boolean hasNewKeys) {
         this.at = at;
         this.hasNewKeys = hasNewKeys;
@@ -274,9 +274,9 @@ final class Flow<K, V> implements KStream<K, V> {
                 .join(this, (Flow<K, VRight>) otherStream);
     }
 
-    /// The stream with equal keys in one partition again, if they may not be.
+    /// Returns this stream as a join input, repartitioned if its keys may have changed.
     ///
-    /// @param asked name of the topic, if the program gives one
+    /// @param asked the application's name for the repartition topic, or null
     GraphPlace<K, V> forJoin(String asked, Serde<K> keySerde, Serde<V> valueSerde) {
         GraphPlace<K, V> typed = at.withSerdes(
                 first(keySerde, at.keySerde()), first(valueSerde, at.valueSerde()));
@@ -388,8 +388,8 @@ final class Flow<K, V> implements KStream<K, V> {
                 stateStoreNames, at.keySerde()), hasNewKeys);
     }
 
-    /// @param effect of the processor, which optimizations reckon with only if the program asks for it: that changes
-    ///     topics of applications that run already
+    /// @param effect whether the processor may change keys or values. Optimizations consider it only if the application
+    ///     opts in, because doing so changes the internal topics of existing applications.
     private <KOut, VOut> GraphPlace<KOut, VOut> process(ConnectedStoreProvider supplier, Named named, String prefix,
             GraphStep.Effect effect, String[] stores, Serde<KOut> keySerde) {
         needed(named, "named");

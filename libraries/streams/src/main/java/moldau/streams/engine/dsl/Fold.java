@@ -4,14 +4,14 @@ import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.Initializer;
 import moldau.streams.kstream.Reducer;
 
-/// How values become one result: what `count`, `reduce` and `aggregate` have in common.
+/// The aggregation function behind `count`, `reduce` and `aggregate`.
 ///
 /// @param <A> the result
 interface Fold<K, V, A> {
-    /// The result before the first value; null if the first value is the result.
+    /// Returns the initial aggregate, or null for a reduce, which starts with the first value.
     A initial();
 
-    /// The result with one more value.
+    /// Returns the aggregate after adding a value.
     A add(K key, V value, A result);
 
     static <K, V, A> Fold<K, V, A> of(

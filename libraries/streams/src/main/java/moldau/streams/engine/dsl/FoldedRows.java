@@ -9,7 +9,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The values of each key of a stream, folded into one row.
+/// The table that results from a non-windowed aggregation of a stream.
 final class FoldedRows<K, V, A> implements Rows<K, A>, ProcessorSupplier<K, V, K, Change<A>> {
     private final Fold<K, V, A> fold;
     private final ChosenStore store;

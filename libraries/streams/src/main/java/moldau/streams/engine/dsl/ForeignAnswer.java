@@ -6,7 +6,7 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Answers a new reference with the foreign row as it is now.
+/// The step of a foreign-key join that responds to a new subscription with the current foreign row.
 record ForeignAnswer<KO, VO, K>(RowLookup.Source<KO, VO> rows)
         implements ProcessorSupplier<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> {
     @Override

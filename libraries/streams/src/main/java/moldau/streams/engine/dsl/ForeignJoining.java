@@ -25,8 +25,8 @@ import moldau.streams.state.KeyValueBytesStoreSupplier;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 
-/// Puts a join by foreign key together. The left table sends references through one topic to the
-/// partitions of the foreign rows; answers come back through another.
+/// Builds the nodes of a foreign-key join. The left table sends subscriptions through one topic to the partitions of
+/// the foreign rows, and responses come back through another.
 ///
 /// ```
 /// left --> send --> (references) --> receive --> answer --> (answers) --> resolve --> result
@@ -131,7 +131,7 @@ record ForeignJoining<K, V, KO, VO, VR>(
                 name, GraphPlace.worker(name, supplier, stores.toArray(String[]::new))));
     }
 
-    /// Sends records through a topic that the application makes.
+    /// Adds a sink and a source that pass records through an internal repartition topic.
     private GraphStep through(
             Graph graph, List<GraphStep> parents, String topic, String suffix, TopologyNode.Writing writing,
             Consumed<?, ?> consumed) {
@@ -165,7 +165,7 @@ record ForeignJoining<K, V, KO, VO, VR>(
         return chosen;
     }
 
-    /// Answers go to the partition that asked, however the left table is partitioned.
+    /// Routes each response to the partition that sent the subscription, or by the left table's custom partitioner.
     private StreamPartitioner<K, Reference.Answer<VO>> toLeft() {
         StreamPartitioner<K, Void> given = asked.partitioner();
         return (topic, key, answer, numPartitions) -> {

@@ -9,7 +9,7 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 
-/// Keeps references where the foreign rows are, so that changes of those find who refers to them.
+/// Stores subscriptions in the foreign table's task, so that an update of a foreign row can find its subscribers.
 record ForeignReceive<KO, K>(String topic, ReferenceKeys<KO, K> keys, ChosenStore store)
         implements ProcessorSupplier<KO, Reference<K>, K, Reference.Keyed<KO, K>> {
     @Override

@@ -11,10 +11,10 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Joins answers of the foreign table with the rows that asked. An answer to a row that has changed
-/// meanwhile is dropped: there will be another one.
+/// The last step of a foreign-key join, which joins each subscription response with its left row. A response is dropped
+/// if the left row has changed since, because a newer response will follow.
 ///
-/// @param topic of references, without the application's id
+/// @param topic the subscription topic, without the application id
 /// @param valueSerde of the left table; null for the application's default
 record ForeignResolve<K, V, VO, VR>(
         RowLookup.Source<K, V> rows, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,

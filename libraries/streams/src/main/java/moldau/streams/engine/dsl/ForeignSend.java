@@ -10,9 +10,9 @@ import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 
-/// Tells the foreign table which of its rows the rows of the left table refer to.
+/// The first step of a foreign-key join, which turns updates of the left table into subscriptions to foreign rows.
 ///
-/// @param topic of references, without the application's id
+/// @param topic the subscription topic, without the application id
 /// @param keySerde of the foreign table; null for the application's default
 /// @param valueSerde of the left table; null for the application's default
 record ForeignSend<K, V, KO>(
@@ -69,7 +69,7 @@ record ForeignSend<K, V, KO>(
             return value == null ? null : extractor.apply(key, value);
         }
 
-        /// Every row has a result, also without a foreign key: then nobody keeps the reference.
+        /// In a left join even a row with a null foreign key has a result. Its subscription is answered but not stored.
         private void sendLeft(Record<K, Change<V>> record, KO oldKey, KO newKey) {
             if (oldKey != null && !isSame(oldKey, newKey)) {
                 send(record, oldKey, Reference.Kind.FORGET);
@@ -87,7 +87,7 @@ record ForeignSend<K, V, KO>(
                 }
             } else if (oldKey != null && !isSame(oldKey, newKey)) {
                 send(record, oldKey, Reference.Kind.FORGET);
-                // The old result is gone: null has to be sent if there is no new one.
+                // The old join result is obsolete, so a tombstone is needed if the new foreign key has no match.
                 send(record, newKey, Reference.Kind.KEEP_AND_ANSWER);
             } else {
                 send(record, newKey, Reference.Kind.KEEP_AND_ANSWER_IF_FOUND);

@@ -62,7 +62,7 @@ record ForeignUpdate<KO, VO, K>(
                     references.range(prefix, ReferenceKeys.after(prefix))) {
                 while (found.hasNext()) {
                     KeyValue<Bytes, ?> entry = found.next();
-                    // The end of a range is part of it.
+                    // The range includes its upper bound, which does not have the prefix.
                     if (startsWith(entry.key, prefix)) {
                         Reference<K> reference = reference(entry.value);
                         next.forward(record.withKey(reference.primaryKey())

@@ -4,7 +4,7 @@ import java.util.Set;
 import moldau.streams.kstream.GlobalKTable;
 import moldau.streams.processor.api.ProcessorContext;
 
-/// A global table as programs handle it.
+/// The implementation of [GlobalKTable].
 record GlobalTable<K, V>(String store, String queryableStoreName) implements GlobalKTable<K, V> {
     /// Every processor may use the stores of global tables, without being connected to them.
     RowLookup.Source<K, V> lookups() {

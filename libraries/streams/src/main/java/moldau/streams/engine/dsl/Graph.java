@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import moldau.streams.engine.topology.BuildSettings;
 import moldau.streams.engine.topology.TopologyDraft;
 
-/// The operations of a program in the order in which it called them. Grows downwards only, until it
-/// is built.
+/// The logical graph of DSL operators, in the order in which the application called them. Until it is built, operators
+/// are only added downstream of existing ones.
 final class Graph {
     final Names names;
     final GraphStep root = new GraphStep("root", (_, _) -> { });
@@ -35,12 +35,12 @@ final class Graph {
         return draft.settings();
     }
 
-    /// Refuses a supplier of the program that cannot give each task a processor of its own.
+    /// Rejects a processor supplier that does not return a new processor on each call.
     void checkSupplier(Supplier<?> supplier) {
         supplierCheck.accept(supplier);
     }
 
-    /// Adds an operation below the one it gets records from.
+    /// Adds an operator as a child of the operator that feeds it.
     GraphStep add(GraphStep parent, GraphStep step) {
         return add(List.of(parent), step);
     }
@@ -59,7 +59,7 @@ final class Graph {
         copartitions.add(new HashSet<>(sources));
     }
 
-    /// The same after one source took the place of another.
+    /// Updates the copartition groups after one source has replaced another.
     void replaceSource(String before, String now) {
         for (Set<String> sources : copartitions) {
             if (sources.remove(before)) {
@@ -73,7 +73,7 @@ final class Graph {
         return steps;
     }
 
-    /// Optimizes the graph and writes what is new in it.
+    /// Optimizes the graph, and adds the steps that have not been written yet to the topology.
     void build(Set<Optimization> optimizations) {
         SameSources.merge(root);
         if (optimizations.contains(Optimization.REUSE_SOURCE_TOPICS)) {

@@ -7,12 +7,12 @@ import moldau.client.common.serialization.Serde;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.ConnectedStoreProvider;
 
-/// Where a stream or table stands in the program.
+/// The position of a stream or table in the logical graph, with its serdes.
 ///
-/// @param name of its processor
-/// @param sources that feed it, down from the last repartition
-/// @param keySerde null if unknown: then the application's default is used
-/// @param valueSerde null if unknown: then the application's default is used
+/// @param name the name of its processor
+/// @param sources the source nodes that feed it since the last repartition
+/// @param keySerde null for the application's default
+/// @param valueSerde null for the application's default
 record GraphPlace<K, V>(
         Graph graph, GraphStep step, String name, Set<String> sources, Serde<K> keySerde,
         Serde<V> valueSerde) {
@@ -21,7 +21,7 @@ record GraphPlace<K, V>(
         return graph.names;
     }
 
-    /// Adds a processor below. What follows stands there.
+    /// Adds a child processor, and returns its position in the graph.
     <KOut, VOut> GraphPlace<KOut, VOut> then(
             String processor, GraphStep.Effect effect, ConnectedStoreProvider supplier,
             Serde<KOut> newKeySerde, Serde<VOut> newValueSerde) {
@@ -29,12 +29,12 @@ record GraphPlace<K, V>(
         return new GraphPlace<>(graph, added, processor, sources, newKeySerde, newValueSerde);
     }
 
-    /// Ends here, with a processor.
+    /// Adds a terminal processor.
     void end(String processor, ConnectedStoreProvider supplier) {
         graph.add(step, new GraphStep(processor, worker(processor, supplier)));
     }
 
-    /// A step that is one processor, with stores that already are in the topology.
+    /// Returns a step that adds one processor and connects it to existing stores.
     static GraphStep.Part worker(
             String processor, ConnectedStoreProvider supplier, String... storeNames) {
         return (blueprint, parents) -> {
@@ -45,7 +45,7 @@ record GraphPlace<K, V>(
         };
     }
 
-    /// The same below a repartition.
+    /// Returns the position downstream of a repartition step, with the same serdes.
     GraphPlace<K, V> repartitioned(GraphStep repartition) {
         return new GraphPlace<>(graph, repartition, repartition.name, Set.of(repartition.name),
                 keySerde, valueSerde);
@@ -55,7 +55,7 @@ record GraphPlace<K, V>(
         return new GraphPlace<>(graph, step, name, sources, newKeySerde, newValueSerde);
     }
 
-    /// Sources of both, whose topics must have equal numbers of partitions from now on.
+    /// Requires this stream's sources to be copartitioned with those of `others`, and returns all these sources.
     Set<String> copartitionedWith(List<GraphPlace<?, ?>> others) {
         Set<String> all = new HashSet<>(sources);
         others.forEach(other -> all.addAll(other.sources));

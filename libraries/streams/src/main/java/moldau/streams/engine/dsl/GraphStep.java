@@ -10,10 +10,10 @@ import moldau.streams.errors.TopologyException;
 
 /// One operation in the logical graph. It becomes one or several nodes of the topology.
 final class GraphStep {
-    /// What an operation may do to the records, as far as optimizations care.
+    /// How an operator may change records, as far as it matters to topology optimization.
     enum Effect {
         NONE, NEW_KEYS, NEW_VALUES,
-        /// The records of several steps in one stream.
+        /// The operator merges several streams into one.
         MERGE
     }
 
@@ -23,17 +23,17 @@ final class GraphStep {
         void write(TopologyDraft blueprint, List<String> parents);
     }
 
-    /// The node that the steps below get records from.
+    /// The name of the topology node from which child steps receive records.
     final String name;
     final Effect effect;
     final Part part;
-    /// Whether records with null keys have a result here, so that no repartition above drops them.
+    /// Whether this step emits results for records with null keys, so that upstream repartitions must not drop them.
     final boolean wantsNullKeys;
     private final Set<GraphStep> parents = new LinkedHashSet<>();
     private final Set<GraphStep> children = new LinkedHashSet<>();
-    /// Steps are written by this order, parents first.
+    /// The order in which steps are added to the topology. Parents always come first.
     int order;
-    /// Null if the rows here belong to no windows, or to those of the steps above.
+    /// The grace period of a windowed aggregation. Null if the step is not windowed, or inherits its parents' windows.
     private Long closesAfterMs;
 
     GraphStep(String name, Effect effect, boolean wantsNullKeys, Part part) {
@@ -65,12 +65,12 @@ final class GraphStep {
         return parents;
     }
 
-    /// A copy: the caller may change the graph meanwhile.
+    /// Returns a copy, so that the caller can change the graph while iterating.
     List<GraphStep> children() {
         return new ArrayList<>(children);
     }
 
-    /// This step or the first one above it for which the question is answered by yes.
+    /// Returns this step or its first ancestor that matches the predicate, or null.
     GraphStep upwards(Predicate<GraphStep> question) {
         if (question.test(this)) {
             return this;
@@ -84,12 +84,12 @@ final class GraphStep {
         return null;
     }
 
-    /// Rows from here on belong to windows that take late records for so long.
+    /// Marks this step's output as windowed, with this grace period.
     void closesAfter(long graceMs) {
         closesAfterMs = graceMs;
     }
 
-    /// How long the windows of these rows take late records; the longest if there are several.
+    /// Returns the grace period of this step's windows, or the longest one among its parents.
     ///
     /// @throws TopologyException if some rows belong to no window
     long closesAfter() {

@@ -18,7 +18,7 @@ record GroupedChange<K, V, KR, VR>(
         Rows<K, V> rows,
         KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> mapper)
         implements ProcessorSupplier<K, Change<V>, KR, Change<VR>> {
-    /// Versions that read either half of an update, but not both at once.
+    /// The `upgrade.from` versions that cannot read an old and a new value in one repartition record.
     private static final Set<String> ONLY_HALVES = Set.of("2.4", "2.5", "2.6", "2.7", "2.8", "3.0",
             "3.1", "3.2", "3.3", "3.4");
 
@@ -73,7 +73,7 @@ record GroupedChange<K, V, KR, VR>(
             }
         }
 
-        /// The row in its group; null if it is in none.
+        /// Maps a row to its group key and value. Returns null if the row belongs to no group.
         private KeyValue<? extends KR, ? extends VR> row(K key, V value) {
             KeyValue<? extends KR, ? extends VR> row =
                     value == null ? null : mapper.apply(key, value);

@@ -23,12 +23,12 @@ import moldau.streams.kstream.Window;
 import moldau.streams.kstream.Windows;
 import moldau.streams.state.KeyValueStore;
 
-/// A grouped stream as programs handle it.
+/// The implementation of [KGroupedStream].
 final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
     private final GraphPlace<K, V> at;
     private final boolean hasNewKeys;
     private final String askedTopic;
-    /// Kept for further aggregations if the program gave its topic a name.
+    /// Later aggregations reuse this step if the application has named the repartition topic.
     private GraphStep repartition;
 
     /// @param askedTopic name for the repartition topic, if the program gave one
@@ -42,7 +42,7 @@ final class GroupedFlow<K, V> implements KGroupedStream<K, V> {
         return at;
     }
 
-    /// The records of each key in one partition: repartitioned if they may not be.
+    /// Returns this stream as an aggregation input, repartitioned if its keys may have changed.
     ///
     /// @param isStoreNamed whether the program gave the store its name
     GraphPlace<K, V> gathered(String storeName, boolean isStoreNamed) {

@@ -9,7 +9,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The rows of each group of a table, folded into one row.
+/// The table that results from aggregating a grouped table.
 final class GroupedRows<K, V, A>
         implements Rows<K, A>, ProcessorSupplier<K, Change<V>, K, Change<A>> {
     private final TableFold<K, V, A> fold;

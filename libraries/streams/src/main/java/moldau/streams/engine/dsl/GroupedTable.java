@@ -15,11 +15,11 @@ import moldau.streams.kstream.Named;
 import moldau.streams.kstream.Reducer;
 import moldau.streams.state.KeyValueStore;
 
-/// A grouped table as programs handle it.
+/// The implementation of [KGroupedTable].
 final class GroupedTable<K, V> implements KGroupedTable<K, V> {
     private final GraphPlace<K, V> at;
     private final String askedTopic;
-    /// Kept for further aggregations if the program gave its topic a name.
+    /// Later aggregations reuse this step if the application has named the repartition topic.
     private GraphStep repartition;
 
     /// @param askedTopic name for the repartition topic, if the program gave one

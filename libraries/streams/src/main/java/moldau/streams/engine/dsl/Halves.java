@@ -4,7 +4,7 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 
-/// The halves of a serde that may be missing: null stands for the application's default.
+/// Gets the serializer or deserializer of a serde that may be null. Null means the application's default.
 final class Halves {
     private Halves() {
     }

@@ -8,7 +8,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.engine.task.RecordOrigin;
 
-/// An update that waits in a buffer, with the context in which it came. In changelogs:
+/// A buffered update with the context of its input record. Its changelog format is:
 ///
 /// ```
 /// i64 timestamp, i64 offset, i32 length, topic, i32 partition,
@@ -78,7 +78,7 @@ record HeldUpdate(RecordOrigin origin, byte[] prior, byte[] oldValue, byte[] new
         }
     }
 
-    /// Reads what [#bytes] wrote. The time that orders the buffer comes next.
+    /// Reads an update that [#bytes] wrote, and leaves the buffer positioned at the trailing time.
     static HeldUpdate read(ByteBuffer bytes) {
         long timestamp = bytes.getLong();
         long offset = bytes.getLong();

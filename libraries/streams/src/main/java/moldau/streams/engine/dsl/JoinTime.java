@@ -4,20 +4,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.streams.processor.TaskId;
 
-/// The time of a join of two streams, which both sides of a task advance.
+/// The time tracker of a stream-stream join, which both sides share within a task.
 final class JoinTime {
     /// The largest timestamp that reached either side.
     long stream = -1;
-    /// No record without a partner is older than this.
+    /// A lower bound of the timestamps of unmatched records.
     long oldestUnmatched = Long.MAX_VALUE;
-    /// Until then nobody looks for records that remained without a partner.
+    /// The wall-clock time before which the store of unmatched records is not scanned again.
     long nextWallClockMs;
 
     void advance(long timestamp) {
         stream = Math.max(stream, timestamp);
     }
 
-    /// The times of a join in all tasks of this process.
+    /// The time trackers of one join, by task.
     static final class Shared {
         private final Map<TaskId, JoinTime> tasks = new ConcurrentHashMap<>();
 

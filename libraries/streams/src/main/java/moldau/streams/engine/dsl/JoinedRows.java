@@ -12,8 +12,8 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The rows that two tables have in common. Both tables need stores; the result has one only if the
-/// program asked for it.
+/// The result of a table-table join by primary key. Both inputs need stores; the result is materialized only if the
+/// application requests it.
 final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
     private final TableFlow<K, V1> left;
     private final TableFlow<K, V2> right;
@@ -26,7 +26,7 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
     private final RowLookup.Source<K, V2> rightRows;
     private boolean sendsOldValues;
 
-    /// @param store null if the program did not ask for one
+    /// @param store null if the result is not materialized
     JoinedRows(
             TableFlow<K, V1> left, TableFlow<K, V2> right, TableJoin<V1, V2, VR> join, ChosenStore store,
             String asked, Names names) {
@@ -82,7 +82,7 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
         };
     }
 
-    /// Joins the rows of a key when it is asked for. Knows no history, even if both tables do.
+    /// Computes the join result of a key on demand. It is not versioned, even if both tables are.
     private final class JoinLookup implements RowLookup<K, VR> {
         private final RowLookup<K, V1> left;
         private final RowLookup<K, V2> right;

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 import moldau.client.common.serialization.Serde;
 
-/// Repartitions once below each change of keys, however many operations below ask for it: the steps
-/// between the change and the first repartition move below the one that is left.
+/// The `merge.repartition.topics` optimization. It replaces all repartitions downstream of a key-changing operator with
+/// a single one directly after that operator. The steps that were in between move after the new repartition.
 final class MergedRepartitions {
     private final Graph graph;
     /// Steps that change keys, with the repartitions that only they make necessary.
@@ -32,15 +32,15 @@ final class MergedRepartitions {
         below.forEach(this::replace);
     }
 
-    /// The step whose new keys are repartitioned. Where values changed in between, the records
-    /// above cannot stand in for those below.
+    /// Returns the upstream key-changing step that requires this repartition. Returns null if a step in between changes
+    /// the values, because the repartition cannot move above such a step.
     private static GraphStep changerAbove(GraphStep repartition) {
         GraphStep found = repartition.upwards(step -> step.effect == GraphStep.Effect.NEW_KEYS
                 || step.effect == GraphStep.Effect.NEW_VALUES);
         return found != null && found.effect == GraphStep.Effect.NEW_KEYS ? found : null;
     }
 
-    /// Repartitions of merged streams take place below the merge.
+    /// Places the shared repartition of merged streams after the merge.
     private void moveToMerges() {
         Map<GraphStep, Set<GraphStep>> changersOf = new LinkedHashMap<>();
         for (GraphStep merge : graph.steps()) {
@@ -74,7 +74,7 @@ final class MergedRepartitions {
         single.order = changer.order;
         for (GraphStep replaced : repartitions) {
             GraphStep first = replaced.upwards(step -> step.parents().contains(changer));
-            // Several may be below one step, which moves once.
+            // Several repartitions can descend from the same child step, which is moved only once.
             if (first != null) {
                 single.addChild(first);
                 changer.removeChild(first);

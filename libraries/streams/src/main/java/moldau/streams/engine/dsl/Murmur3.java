@@ -5,14 +5,14 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
-/// MurmurHash3 by Austin Appleby, 128 bits for 64-bit machines. Foreign-key joins tell by it
-/// whether an answer still fits the row that asked.
+/// MurmurHash3 by Austin Appleby, 128 bits for 64-bit machines. Foreign-key joins use it to detect that the left row
+/// has changed since it sent its subscription.
 final class Murmur3 {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long C1 = 0x87c37b91114253d5L;
     private static final long C2 = 0x4cf5ad432745937fL;
-    /// The seed that other applications on the same topics use.
+    /// The seed must match that of Kafka Streams, because the hashes are written to topics.
     private static final int SEED = 104729;
 
     private Murmur3() {

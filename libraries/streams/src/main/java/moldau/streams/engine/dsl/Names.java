@@ -11,20 +11,20 @@ import moldau.streams.errors.TopologyException;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.Named;
 
-/// Names of processors and stores. One number counts both, and is used up even where the program
-/// gives a name: so names below do not change when one above is given.
+/// Generates the names of processors and stores from one shared index. A processor consumes an index even if the
+/// application names it, so that naming it does not change the generated names downstream.
 final class Names {
     private final boolean asFirstRelease;
     private final FormerNames former;
 
-    /// Generated names that outlive the program, by what they name.
+    /// The generated names of persistent resources, by kind: stores, changelogs and repartition topics.
     private final Map<String, List<String>> lasting = new TreeMap<>();
 
     private int next;
     private int formerNext;
 
-    /// @param asFirstRelease whether names are those of Moldau's first release where Kafka's differ
-    /// @param former is told where they do
+    /// @param asFirstRelease whether to generate the names of Moldau's first release where they differ from Kafka's
+    /// @param former records the names that differ
     Names(boolean asFirstRelease, FormerNames former) {
         this.asFirstRelease = asFirstRelease;
         this.former = former;
@@ -40,8 +40,7 @@ final class Names {
         return prefix + "STATE-STORE-" + number();
     }
 
-    /// The name that was asked for, or a generated one. Here a number is taken only if it is
-    /// needed.
+    /// Returns the application's name for the store, or a generated one. Only a generated name consumes an index.
     String store(Materialized<?, ?, ?> asked, String prefix) {
         return store(asked, prefix, asked.loggingEnabled());
     }
@@ -53,7 +52,7 @@ final class Names {
         return name;
     }
 
-    /// The name that was asked for, or a generated one. A number is taken in both cases.
+    /// Returns the application's name for the processor, or a generated one. Both consume an index.
     String processor(Named asked, String prefix) {
         return processor(asked.name(), prefix);
     }
@@ -63,19 +62,19 @@ final class Names {
         return asked != null ? asked : generated;
     }
 
-    /// What was asked for and a suffix, or a generated name. A number is taken in both cases.
+    /// Returns the application's name plus a suffix, or a generated name. Both consume an index.
     String suffixed(String asked, String suffix, String prefix) {
         String generated = processor(prefix);
         return asked != null ? asked + suffix : generated;
     }
 
-    /// Kafka Streams leaves a number out before the store of some counts.
+    /// Skips an index, as Kafka Streams does before it generates the store name for `count(Materialized)`.
     void skipBeforeCount(Materialized<?, ?, ?> asked) {
         Objects.requireNonNull(asked, "materialized is null");
         if (asked.storeName() == null && !asFirstRelease) next++;
     }
 
-    /// The first release took a number where Kafka Streams takes none.
+    /// Accounts for an index that Moldau's first release consumed and Kafka Streams does not.
     void skipFormerly() {
         formerNext++;
         if (asFirstRelease) next++;
@@ -109,7 +108,7 @@ final class Names {
         lasting.computeIfAbsent(kind, _ -> new ArrayList<>()).add(name);
     }
 
-    /// @throws TopologyException if a store or topic has a name that changes with the operations before it
+    /// @throws TopologyException if a store or topic has a generated name, which changes when the topology does
     void refuseGenerated() {
         if (lasting.isEmpty()) return;
         StringBuilder text = new StringBuilder(StreamsConfig.ENSURE_EXPLICIT_INTERNAL_RESOURCE_NAMING_CONFIG

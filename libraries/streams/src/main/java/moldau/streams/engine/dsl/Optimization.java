@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.streams.StreamsConfig;
 
-/// What `topology.optimization` may ask for. Turning one on or off changes topics, so that running
-/// instances cannot be replaced one by one.
+/// The values of `topology.optimization`. Turning one on or off changes internal topics, so it cannot be done in a
+/// rolling restart.
 enum Optimization {
     /// Tables restore from the topic that they read, and have no changelog.
     REUSE_SOURCE_TOPICS(StreamsConfig.REUSE_KTABLE_SOURCE_TOPICS),
-    /// One repartition below each change of keys.
+    /// Operators downstream of the same key change share one repartition topic.
     MERGE_REPARTITIONS(StreamsConfig.MERGE_REPARTITION_TOPICS),
-    /// A stream joined with itself keeps its records once.
+    /// A stream that is joined with itself uses one store instead of two.
     SELF_JOINS(StreamsConfig.SINGLE_STORE_SELF_JOIN);
 
     private final String text;

@@ -8,7 +8,7 @@ import moldau.streams.processor.api.Processor;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 
-/// Prints records, a line each, for people who look for a mistake. All tasks share one writer.
+/// Implements `KStream.print`, which writes one line for each record. All tasks share one writer.
 final class Printing<K, V> implements ProcessorSupplier<K, V, Void, Void> {
     private final String label;
     private final KeyValueMapper<? super K, ? super V, String> mapper;

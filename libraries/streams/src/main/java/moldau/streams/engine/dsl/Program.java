@@ -25,8 +25,8 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.StoreBuilder;
 
-/// What a program has asked for so far. The beginning of all streams and tables, and the end, where
-/// they become a topology.
+/// The implementation of `StreamsBuilder`. It creates the source streams and tables, and turns their logical graph into
+/// a topology.
 public final class Program {
     private final Graph graph;
 
@@ -145,7 +145,7 @@ public final class Program {
                 new TopologyNode.Worker(worker, supplier, List.of(reader)))));
     }
 
-    /// Writes what is new since the last call.
+    /// Adds the operators that were defined since the last call to the topology.
     ///
     /// @param properties with `topology.optimization`; null for none
     public void build(Properties properties) {

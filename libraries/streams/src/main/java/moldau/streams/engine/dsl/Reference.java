@@ -1,11 +1,11 @@
 package moldau.streams.engine.dsl;
 
-/// Tells a row of the foreign table that a row of the left table refers to it, or no longer does.
+/// The subscription message of a foreign-key join: a left row now refers to a foreign row, or no longer does.
 ///
-/// @param hash of the left value, which the answer brings back; null if the row was deleted
-/// @param partition of the left row, where the answer goes; null if it was sent by an old version
+/// @param hash the hash of the left value, which the response echoes; null if the row was deleted
+/// @param partition the left row's partition, to which the response goes; null if an old version sent the message
 record Reference<K>(byte[] hash, Kind kind, K primaryKey, Integer partition) {
-    /// What is asked for. The ordinals are written.
+    /// Whether the foreign side stores or deletes the subscription, and whether it responds. Ordinals are serialized.
     enum Kind {
         FORGET,
         FORGET_AND_ANSWER,
@@ -17,14 +17,14 @@ record Reference<K>(byte[] hash, Kind kind, K primaryKey, Integer partition) {
         }
     }
 
-    /// What a foreign row answers.
+    /// The response to a subscription.
     ///
-    /// @param hash as the reference brought it
-    /// @param value null if there is no row
+    /// @param hash copied from the subscription
+    /// @param value the foreign row's value; null if there is no such row
     record Answer<V>(byte[] hash, V value, Integer partition) {
     }
 
-    /// A reference beside the foreign key under which it is kept.
+    /// A subscription together with its foreign key.
     record Keyed<KO, K>(KO foreignKey, Reference<K> reference) {
     }
 }

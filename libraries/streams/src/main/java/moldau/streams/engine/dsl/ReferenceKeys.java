@@ -7,14 +7,14 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.processor.api.ProcessingContext;
 
-/// Keys of the store of references: `i32 length, foreign key, primary key`. All references to a
-/// foreign row lie side by side.
+/// Builds the keys of the subscription store: `i32 length, foreign key, primary key`. All subscriptions to one foreign
+/// row are therefore adjacent.
 ///
 /// @param foreignSerde null for the application's default
 /// @param primarySerde null for the application's default
 record ReferenceKeys<KO, K>(Serde<KO> foreignSerde, Serde<K> primarySerde) {
 
-    /// The same with the application's defaults where nothing was given.
+    /// Returns a copy in which the application's default key serde replaces null serdes.
     @SuppressWarnings("unchecked")
     ReferenceKeys<KO, K> in(ProcessingContext context) {
         return new ReferenceKeys<>(
@@ -29,14 +29,15 @@ record ReferenceKeys<KO, K>(Serde<KO> foreignSerde, Serde<K> primarySerde) {
                 .putInt(foreign.length).put(foreign).put(primary).array());
     }
 
-    /// What all keys of a foreign row begin with.
+    /// Returns the key prefix of all subscriptions to one foreign row.
     Bytes prefix(ReferenceTopics topics, Headers headers, KO foreignKey) {
         byte[] foreign = foreignSerde.serializer().serialize(topics.foreignKeys(), headers, foreignKey);
         return Bytes.wrap(ByteBuffer.allocate(Integer.BYTES + foreign.length)
                 .putInt(foreign.length).put(foreign).array());
     }
 
-    /// The first key after all that begin with the prefix. There always is one: no length is -1.
+    /// Returns the first key after all keys with the prefix. This cannot overflow, because the prefix starts with a
+    /// length, which is never -1.
     static Bytes after(Bytes prefix) {
         byte[] next = Arrays.copyOf(prefix.get(), prefix.get().length);
         int i = next.length - 1;

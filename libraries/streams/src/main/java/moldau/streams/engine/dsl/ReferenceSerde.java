@@ -9,8 +9,8 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.store.TakesDefaults;
 
-/// `i8 version` (1; +0x80 without a hash), `i8 kind`, 16 bytes hash, primary key, `i32 partition`.
-/// Version 0 has no partition; it is read only.
+/// Serializes a foreign-key subscription: `i8 version` (1; +0x80 without a hash), `i8 kind`, a 16-byte hash, the
+/// primary key, `i32 partition`. Version 0, which has no partition, is read but never written.
 final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
     static final int HASH_SIZE = 16;
     static final int NO_HASH = 0x80;

@@ -1,11 +1,11 @@
 package moldau.streams.engine.dsl;
 
-/// The topics that the program's serializers are told in a join by foreign key. There are no such topics: a schema
-/// registry keeps a subject for each, so that each kind of data needs its own, and so does each application.
+/// The pseudo-topic names that a foreign-key join passes to the application's serializers. These topics do not exist. A
+/// schema registry derives subjects from them, so each kind of data and each application needs its own name.
 ///
-/// @param references the topic of references, by its name in the cluster
+/// @param references the full name of the subscription topic
 record ReferenceTopics(String references) {
-    /// @param topic of references, without the application's id
+    /// @param topic the subscription topic, without the application id
     static ReferenceTopics of(String applicationId, String topic) {
         return new ReferenceTopics(applicationId + "-" + topic);
     }
@@ -18,7 +18,7 @@ record ReferenceTopics(String references) {
         return references + "-fk";
     }
 
-    /// Values of the left table, of which only a hash is sent.
+    /// The pseudo-topic for the left table's values, which are serialized only to be hashed.
     String hashedValues() {
         return references + "-vh";
     }

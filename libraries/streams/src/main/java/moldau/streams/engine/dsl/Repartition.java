@@ -7,7 +7,7 @@ import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.FailOnInvalidTimestamp;
 import moldau.streams.processor.StreamPartitioner;
 
-/// Sends records through a topic that the application makes, so that equal keys meet again: a
+/// Passes records through an internal repartition topic, so that equal keys reach the same partition. It consists of a
 /// filter, a sink and a source.
 final class Repartition implements GraphStep.Part {
     private static final String SUFFIX = "-repartition";
@@ -37,20 +37,20 @@ final class Repartition implements GraphStep.Part {
         this.valueSerde = valueSerde;
     }
 
-    /// A repartition that an operation needs. Three numbers are taken, whatever the names.
+    /// Creates the repartition that an operator requires. It always consumes three indexes of the name generator.
     ///
     /// @param prefix of the topic's name
     static Repartition of(Names names, String prefix, Serde<?> keySerde, Serde<?> valueSerde) {
         return new Repartition(names, prefix, keySerde, valueSerde);
     }
 
-    /// Notes the topic as one that the program did not name, unless it did.
+    /// Records the topic's name as generated, unless `isNamed` is true.
     Repartition named(Names names, boolean isNamed) {
         if (!isNamed) names.generatedTopic(topic);
         return this;
     }
 
-    /// The same as the program itself asks for it: it always takes place.
+    /// Marks this as an explicit `repartition()` call, which is never optimized away.
     Repartition asked(Integer partitions, StreamPartitioner<?, ?> partitioner) {
         this.partitions = partitions;
         this.partitioner = partitioner;
@@ -62,7 +62,7 @@ final class Repartition implements GraphStep.Part {
         return new GraphStep(source, this);
     }
 
-    /// Name without the application's id.
+    /// Returns the topic's name without the application id.
     String topic() {
         return topic;
     }
@@ -79,7 +79,7 @@ final class Repartition implements GraphStep.Part {
         return mergeable;
     }
 
-    /// An outer join below has results for them.
+    /// Lets records with null keys pass, because a downstream left or outer join emits results for them.
     void keepNullKeys() {
         keepsNullKeys = true;
     }

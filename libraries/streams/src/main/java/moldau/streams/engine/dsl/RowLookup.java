@@ -4,7 +4,7 @@ import java.util.Set;
 import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Finds rows of a table, in one task. What has no store is computed from what is above it.
+/// Looks up a table's rows by key, in one task. A table that is not materialized computes them from its parent.
 interface RowLookup<K, V> {
     /// The row as it is now; null if there is none.
     ValueAndTimestamp<V> get(K key);
@@ -25,7 +25,7 @@ interface RowLookup<K, V> {
         Set<String> stores();
     }
 
-    /// Rows that are in a store.
+    /// Returns a lookup that reads a materialized table's store.
     static <K, V> Source<K, V> stored(String storeName) {
         return new Source<>() {
             @Override
@@ -56,7 +56,7 @@ interface RowLookup<K, V> {
         };
     }
 
-    /// Rows that are computed from those above.
+    /// Returns a lookup that computes each row from the parent table's row.
     static <K, V, VR> Source<K, VR> computed(Source<K, V> above, Computation<K, V, VR> row) {
         return new Source<>() {
             @Override
@@ -97,7 +97,7 @@ interface RowLookup<K, V> {
         };
     }
 
-    /// A row of one table made of a row of another.
+    /// Computes a table's row from its parent table's row.
     @FunctionalInterface
     interface Computation<K, V, VR> {
         /// @return null if the row is not in the table

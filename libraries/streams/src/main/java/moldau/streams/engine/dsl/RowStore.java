@@ -10,17 +10,17 @@ import moldau.streams.state.ValueTimestampHeaders;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.VersionedRecord;
 
-/// The store of a table's rows, whichever kind the program chose.
+/// A common interface to a table's store, whether it is timestamped, has headers or is versioned.
 interface RowStore<K, V> {
-    /// Answer of [#put] for an update that is too old to be kept.
+    /// The result of [#put] for an update that is too old to be stored.
     long NOT_PUT = VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
-    /// Answer of [#put] for an update that is valid from now on.
+    /// The result of [#put] for an update that is now the row's latest version.
     long LATEST = VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
 
     /// The row as it is now; null if there is none.
     ValueAndTimestamp<V> get(K key);
 
-    /// The row as it was; only versioned stores know.
+    /// Returns the row as of `timestamp`. Only versioned stores support this.
     ValueAndTimestamp<V> get(K key, long timestamp);
 
     /// @param value null deletes the row
@@ -67,7 +67,7 @@ interface RowStore<K, V> {
         }
     }
 
-    /// Keeps the last update of each row; headers of tables are empty.
+    /// Keeps the last update of each row in a store with headers. The stored headers are always empty.
     record WithHeaders<K, V>(TimestampedKeyValueStoreWithHeaders<K, V> store)
             implements RowStore<K, V> {
         @Override
@@ -93,7 +93,7 @@ interface RowStore<K, V> {
         }
     }
 
-    /// Keeps updates by their time, for as long as its history reaches.
+    /// Keeps each row's versions by timestamp, for the store's history retention.
     record Versioned<K, V>(VersionedKeyValueStore<K, V> store) implements RowStore<K, V> {
         @Override
         public ValueAndTimestamp<V> get(K key) {

@@ -1,21 +1,21 @@
 package moldau.streams.engine.dsl;
 
-/// What a table is made of, as the operations below it see it.
+/// The operator that produces a table, as downstream operators see it.
 interface Rows<K, V> {
-    /// Asks that updates carry the value that they replace.
+    /// Requests that the table's updates include the old value.
     ///
-    /// @param force makes a store for that where there is none
-    /// @return whether they do
+    /// @param force whether to materialize the table if that is necessary
+    /// @return whether updates now include old values
     boolean sendOldValues(boolean force);
 
-    /// Finds rows outside of updates, for joins. May make a store for that.
+    /// Returns a way for joins to look up rows by key. This may materialize the table.
     RowLookup.Source<K, V> lookups();
 
-    /// Whether updates come that are older than the newest one, for a history by time.
+    /// Whether the table is versioned, so that it also forwards updates that are older than a row's latest version.
     boolean isVersioned();
 
-    /// Whether that is known only from the tables above, as these rows are not stored. What must or must not have
-    /// versions is then refused when the topology is built, not by the call that asks for it.
+    /// Whether [#isVersioned] depends on the parent table, because this one is not materialized. An operator that
+    /// requires or forbids a versioned table then fails when the topology is built, instead of in its DSL call.
     default boolean inheritsVersions() {
         return false;
     }

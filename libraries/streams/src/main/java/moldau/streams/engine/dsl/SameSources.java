@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import moldau.streams.errors.TopologyException;
 
-/// Programs may ask for the same topics several times; they are read once.
+/// Merges stream sources that read the same topics, so that each topic is read once.
 final class SameSources {
     private SameSources() {
     }

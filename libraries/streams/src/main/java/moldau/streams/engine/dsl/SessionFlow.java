@@ -21,7 +21,7 @@ import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.WindowedSerdes;
 import moldau.streams.state.SessionStore;
 
-/// A grouped stream with sessions, as programs handle it.
+/// The implementation of [SessionWindowedKStream].
 final class SessionFlow<K, V> implements SessionWindowedKStream<K, V> {
     private final GroupedFlow<K, V> group;
     private final SessionWindows windows;

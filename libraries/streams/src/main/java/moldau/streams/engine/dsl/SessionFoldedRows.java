@@ -19,8 +19,8 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The values of each key in each session, folded into one row. A record may join sessions that
-/// were apart: they are deleted one by one, then the new one is sent.
+/// The table that results from a session-window aggregation. When a record merges sessions, a tombstone is emitted for
+/// each of them, followed by the merged session.
 final class SessionFoldedRows<K, V, A>
         implements Rows<Windowed<K>, A>, ProcessorSupplier<K, V, Windowed<K>, Change<A>> {
     private final Fold<K, V, A> fold;
@@ -63,7 +63,7 @@ final class SessionFoldedRows<K, V, A>
         return new SessionLookup<>(store.name());
     }
 
-    /// Finds results of sessions; their time is their end.
+    /// Looks up session aggregates. The timestamp of a result is the session's end.
     private record SessionLookup<K, A>(String storeName) implements RowLookup.Source<Windowed<K>, A> {
         @Override
         public Set<String> stores() {
@@ -119,7 +119,7 @@ final class SessionFoldedRows<K, V, A>
             }
         }
 
-        /// Null values are handed to the program's function.
+        /// Records with null values are not dropped, but passed to the aggregator.
         @Override
         public void process(Record<K, V> record) {
             K key = record.key();

@@ -10,7 +10,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 import moldau.streams.state.SessionStoreWithHeaders;
 
-/// The store of sessions, whichever format the program chose.
+/// A common interface to session stores with and without headers.
 interface SessionRows<K, A> {
     /// The result of exactly that session; null if there is none.
     A get(Windowed<K> session);
@@ -34,7 +34,7 @@ interface SessionRows<K, A> {
                 : new Plain<>((SessionStore<K, A>) store);
     }
 
-    /// Keeps results alone.
+    /// Adapts a session store without headers.
     record Plain<K, A>(SessionStore<K, A> store) implements SessionRows<K, A> {
         @Override
         public A get(Windowed<K> session) {
@@ -58,7 +58,7 @@ interface SessionRows<K, A> {
         }
     }
 
-    /// Keeps headers, too; those of results are empty.
+    /// Adapts a session store with headers. The stored headers are always empty.
     record WithHeaders<K, A>(SessionStoreWithHeaders<K, A> store) implements SessionRows<K, A> {
         @Override
         public A get(Windowed<K> session) {
@@ -82,7 +82,7 @@ interface SessionRows<K, A> {
         }
     }
 
-    /// Results without the headers that lie beside them.
+    /// An iterator that strips the headers from each aggregate.
     record WithoutHeaders<K, A>(KeyValueIterator<K, AggregationWithHeaders<A>> rows)
             implements KeyValueIterator<K, A> {
         @Override

@@ -17,16 +17,15 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The values of each key in each sliding window, folded into one row.
+/// The table that results from a sliding-window aggregation.
 ///
-/// Only results are stored, not records. Each record has a window that ends with it (its left one)
-/// and one that begins right after it (its right one), as far as other records lie in them. So a
-/// new record at time t, with difference d,
-/// - is added to all windows that hold it,
-/// - gets a left window `[t-d, t]`: what lies in it is the result of the window that ended before,
-/// - gets a right window `[t+1, t+1+d]`: what lies in it is the result of the latest window around
-///   t without the record itself,
-/// - and is the first one in the right window of the record before it, if nothing was there yet.
+/// Only aggregates are stored, not records. Each record has a left window, which ends at its timestamp, and a right
+/// window, which starts just after it and exists only if it contains other records. With time difference d, a new
+/// record at time t
+/// - is added to all existing windows that contain t,
+/// - gets a left window `[t-d, t]`, which starts from the aggregate of the last window that ended before t,
+/// - gets a right window `[t+1, t+1+d]`, with the aggregate that the latest window containing t had before,
+/// - and creates the right window of the previous record, if that window does not exist yet.
 final class SlidingFoldedRows<K, V, A>
         implements TimeOrSliding.WindowedRows<K, A>,
                 ProcessorSupplier<K, V, Windowed<K>, Change<A>> {
@@ -76,9 +75,9 @@ final class SlidingFoldedRows<K, V, A>
         final Set<Long> starts = new HashSet<>();
         /// Result of the latest window that ended before the record.
         ValueAndTimestamp<A> before;
-        /// Result of the latest window that holds the record, without it.
+        /// The aggregate of the latest window that contains the record's timestamp, before the record was added.
         ValueAndTimestamp<A> latest;
-        /// Time of the record before; null if there is none in reach.
+        /// The timestamp of the previous record; null if the scanned windows have none.
         Long previous;
     }
 
@@ -141,7 +140,7 @@ final class SlidingFoldedRows<K, V, A>
                     } else {
                         hasLeft = true;
                         if (row.value.timestamp() == timestamp) {
-                            // A record of this time made all windows already.
+                            // An earlier record with the same timestamp has already created all windows.
                             return;
                         }
                         around.previous = row.value.timestamp();
@@ -159,8 +158,8 @@ final class SlidingFoldedRows<K, V, A>
             addRight(record, around);
         }
 
-        /// Before time d there is no left window for each record: one window, `[0, d]`, stands for
-        /// all of them.
+        /// Adds a record whose timestamp is below the time difference d. All such records share the left window
+        /// `[0, d]`.
         private void addEarly(Record<K, V> record, long closeTime) {
             long timestamp = record.timestamp();
             Around around = new Around();
@@ -213,7 +212,7 @@ final class SlidingFoldedRows<K, V, A>
             }
         }
 
-        /// @param row result of the window without the record; null if it is the first one
+        /// @param row the window's aggregate before this record; null if this is the window's first record
         private void update(
                 Record<K, V> record, Window window, ValueAndTimestamp<A> row, long closeTime) {
             if (window.end() < closeTime) {

@@ -9,8 +9,8 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Rows that are read from a stream of updates. They are stored if the program asked for it or if
-/// anything below needs old values or looks rows up.
+/// A table that is read from a stream of updates. It is materialized if the application requests it, or if a downstream
+/// operator needs old values or lookups.
 final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, Change<V>> {
     private final ChosenStore store;
     private boolean isStored;
@@ -59,7 +59,7 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
         return isStored ? new Storing() : new Passing();
     }
 
-    /// Without a store: every record is an update of a row nobody remembers.
+    /// The processor of a table that is not materialized. It forwards each record as an update without an old value.
     private final class Passing implements Processor<K, V, K, Change<V>> {
         private ProcessorContext<K, Change<V>> next;
 
@@ -90,7 +90,7 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
             updates = new Updates<>(context, rows.store(), sendsOldValues);
         }
 
-        /// The later record counts, even if its timestamp is older.
+        /// Unless the store is versioned, a later record overwrites the row even if its timestamp is older.
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null) {

@@ -11,7 +11,7 @@ import moldau.streams.state.BuiltInDslStoreSuppliers;
 import moldau.streams.state.DslStoreSuppliers;
 import org.slf4j.LoggerFactory;
 
-/// What the application's settings say of stores that the program did not choose itself.
+/// The configured store type and format for DSL operators that do not choose their own store.
 public record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) {
     private static final String SUPPLIERS = StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG;
     private static final String TYPE = StreamsConfig.DEFAULT_DSL_STORE_CONFIG;
@@ -42,7 +42,7 @@ public record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) 
         if (type == null ? isRocksDbThere() : type.equals(StreamsConfig.ROCKS_DB)) {
             return BuiltInDslStoreSuppliers.ROCKS_DB;
         }
-        // Nobody asked for a disk, and the changelogs keep what is in memory.
+        // Falling back to memory is safe: RocksDB was not requested explicitly, and changelogs preserve the state.
         if (type == null && !HAS_WARNED.getAndSet(true)) {
             LoggerFactory.getLogger(StoreSettings.class).warn("The stores of the DSL are kept on the heap and restored"
                     + " in full at each start, because org.rocksdb:rocksdbjni is not on the class path. Add it to keep"
@@ -54,7 +54,7 @@ public record StoreSettings(DslStoreSuppliers suppliers, DslStoreFormat format) 
         throw new ConfigException(TYPE, type, "it is rocksDB or in_memory");
     }
 
-    /// Whether the program brought the library along. Looked for, not loaded.
+    /// Whether RocksDB is on the class path. This does not load its classes.
     private static boolean isRocksDbThere() {
         ClassLoader loader = StoreSettings.class.getClassLoader();
         return loader.getResource("org/rocksdb/RocksDB.class") != null;

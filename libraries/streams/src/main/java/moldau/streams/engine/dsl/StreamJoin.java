@@ -14,9 +14,9 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.WindowStore;
 
-/// Joins two streams: each record is stored on its side after it looked for partners on the other.
+/// A stream-stream join. Each record is first matched against the other side's store, and then stored in its own.
 final class StreamJoin<K, V1, V2, VOut> implements GraphStep.Part {
-    /// One side.
+    /// One side of the join.
     ///
     /// @param windowed the step that stores the side's records
     /// @param worker name of the processor that joins them
@@ -29,7 +29,7 @@ final class StreamJoin<K, V1, V2, VOut> implements GraphStep.Part {
     private final String merge;
     private final JoinWindows windows;
     private final ValueJoinerWithKey<? super K, ? super V1, ? super V2, ? extends VOut> joiner;
-    /// Null for inner joins.
+    /// The store of records that have no match yet. Null for inner joins.
     private final StoreBuilder<?> unmatched;
     private boolean sharesStore;
 
@@ -49,7 +49,7 @@ final class StreamJoin<K, V1, V2, VOut> implements GraphStep.Part {
         return new GraphStep(merge, GraphStep.Effect.NONE, left.isOuter || right.isOuter, this);
     }
 
-    /// Keeps the records once if both sides are the same stream.
+    /// Applies the self-join optimization: uses a single store if both sides are the same stream.
     void shareStore(GraphStep step) {
         if (step.parents().size() == 1) {
             step.parents().iterator().next().removeChild(right.windowed);
@@ -86,7 +86,7 @@ final class StreamJoin<K, V1, V2, VOut> implements GraphStep.Part {
                 new StreamSelfJoin<>(windows, same, left.store, retentionMs), List.of(left.windowed.name)));
     }
 
-    /// Stores records by their time after they have been joined, so that none meets itself.
+    /// Returns a processor that forwards each record to the join before storing it, so that it cannot match itself.
     static <K, V> ProcessorSupplier<K, V, K, V> window(StoreBuilder<?> store) {
         return new ProcessorSupplier<>() {
             @Override

@@ -19,12 +19,11 @@ import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// One side of a join of two streams: each record looks for partners among those that came before
-/// it on the other side.
+/// One side of a stream-stream join. It matches each record against the stored records of the other side.
 ///
-/// @param isOuter whether records of this side without a partner have a result
-/// @param otherStore records of the other side
-/// @param unmatchedStore records of both sides without a partner so far; null if none of them waits
+/// @param isOuter whether this side's unmatched records produce a result
+/// @param otherStore the records of the other side
+/// @param unmatchedStore the records of both sides that have no match yet; null if the join buffers none
 record StreamJoinSide<K, VThis, VOther, VOut>(
         boolean isLeft, boolean isOuter, JoinWindows windows,
         ValueJoinerWithKey<? super K, ? super VThis, ? super VOther, ? extends VOut> joiner,
@@ -125,10 +124,11 @@ record StreamJoinSide<K, VThis, VOther, VOut>(
             }
         }
 
-        /// Emits records that can have no partner any more, of both sides. An entry is deleted
-        /// after all its results are out, so that a crash repeats them instead of losing some.
+        /// Emits the unmatched records of both sides whose join window has closed. An entry is deleted only after all
+        /// its results are forwarded, so that a crash repeats results instead of losing them.
         private void emitUnmatched(Record<K, VThis> cause) {
-            // If nobody waits the sum overflows: then the store is looked at, too.
+            // If no unmatched record is known, oldestUnmatched is Long.MAX_VALUE. The sum then overflows, and the store
+            // is scanned.
             if (time.oldestUnmatched + afterMs() + windows.gracePeriodMs() >= time.stream) {
                 return;
             }

@@ -23,10 +23,10 @@ import moldau.streams.state.DslWindowParams;
 import moldau.streams.state.Stores;
 import moldau.streams.state.WindowBytesStoreSupplier;
 
-/// Puts a join of two streams together: names, stores and steps.
+/// Builds the names, stores and graph steps of a stream-stream join.
 ///
-/// @param isLeft whether records of the left stream have a result alone
-/// @param isRight whether records of the right stream have a result alone
+/// @param isLeft whether unmatched records of the left stream produce a result
+/// @param isRight whether unmatched records of the right stream produce a result
 record StreamJoining<K, V1, V2, VOut>(
         ValueJoinerWithKey<? super K, ? super V1, ? super V2, ? extends VOut> joiner,
         JoinWindows windows, StreamJoined<K, V1, V2> asked, boolean isLeft, boolean isRight) {
@@ -110,7 +110,7 @@ record StreamJoining<K, V1, V2, VOut>(
         return first(asked.dslStoreSuppliers(), settings.suppliers());
     }
 
-    /// Keeps all records of a side, also several of one key and time.
+    /// Returns the window store of one side, which retains duplicates with the same key and timestamp.
     private <V> ChosenStore window(
             String name, Serde<V> valueSerde, Serde<K> keySerde, WindowBytesStoreSupplier given) {
         if (given != null) {
@@ -142,7 +142,7 @@ record StreamJoining<K, V1, V2, VOut>(
         }
     }
 
-    /// After the store of the left side, if the program brings that.
+    /// Names the store of unmatched records. The name derives from the left store's if the application supplies that.
     private String unmatchedName(String leftGenerated, Names names) {
         String suffix = (isRight ? "-outer-shared-join" : "-left-shared-join") + "-store";
         String number = leftGenerated.substring(leftGenerated.lastIndexOf('-') + 1);
@@ -154,7 +154,7 @@ record StreamJoining<K, V1, V2, VOut>(
         return given.name() + suffix;
     }
 
-    /// Keeps records that have no partner yet.
+    /// Returns the store for the records of a left or outer join that have no match yet.
     private ChosenStore unmatched(
             String leftGenerated, GraphPlace<K, V1> left, Serde<V2> rightValueSerde) {
         String name = unmatchedName(leftGenerated, left.names());

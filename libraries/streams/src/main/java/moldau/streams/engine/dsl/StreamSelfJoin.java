@@ -14,9 +14,9 @@ import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// A stream joined with itself, with one store. The results come in the order in which two sides
-/// with two stores would give them: new with old, then old with new, and the record with itself
-/// where its time belongs.
+/// Joins a stream with itself, using one store. Results have the same order as in a join with two stores: first the new
+/// record with stored ones, then stored ones with the new record, among which the record's match with itself is ordered
+/// by timestamp.
 ///
 /// @param retentionMs how long the store keeps records
 record StreamSelfJoin<K, V, VOut>(
@@ -60,7 +60,8 @@ record StreamSelfJoin<K, V, VOut>(
                     emit(record, record.value(), other.value, other.key);
                 }
             }
-            // A record too late for the store would not have met itself there.
+            // In a join with two stores, a record older than the retention would not be stored, and so would not match
+            // itself.
             boolean meetsItself = timestamp > streamTime - retentionMs + 1;
             try (WindowStoreIterator<V> before =
                     around(record, windows.afterMs, windows.beforeMs)) {

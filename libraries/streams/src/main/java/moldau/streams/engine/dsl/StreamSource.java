@@ -37,7 +37,7 @@ record StreamSource(String name, Set<String> topics, Pattern pattern, Consumed<?
                         && pattern.flags() == other.pattern.flags();
     }
 
-    /// Checks that one source can read for both.
+    /// Checks that both sources have the same offset reset policy, so that they can be merged.
     void checkMergeable(StreamSource other) {
         if (!Objects.equals(consumed.resetPolicy(), other.consumed.resetPolicy())) {
             throw new TopologyException(name + " and " + other.name + " both read "

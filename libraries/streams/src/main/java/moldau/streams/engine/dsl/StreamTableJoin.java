@@ -34,7 +34,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     /// Null if records are joined at once.
     private Waiting<K, V> waiting;
 
-    /// How long records wait, and where.
+    /// The join's grace period, and the store that buffers stream records during it.
     private record Waiting<K, V>(long graceMs, Rows<?, ?> table, StoreBuilder<WaitingRecords<K, V>> store) {
     }
 
@@ -52,9 +52,9 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
         this.isLeft = isLeft;
     }
 
-    /// Lets records wait for the table, which may be behind but knows how it was at their time.
+    /// Buffers stream records for a grace period, so that a lagging versioned table can catch up before the lookup.
     ///
-    /// @return the name of the store in which they wait
+    /// @return the name of the buffer's store
     String waits(Duration grace, Rows<?, ?> table, Serde<K> keySerde, Serde<V> valueSerde) {
         if (!table.inheritsVersions()) needVersions(table);
         String store = name + "-Buffer";

@@ -19,15 +19,15 @@ import moldau.streams.engine.task.RecordOrigin;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 
-/// Updates of a table that are held back: one for each key, in the order of the time at which the
-/// key was first seen. In memory; the changelog has what is there at each commit.
+/// The in-memory buffer of `suppress()`. It holds one update for each key, ordered by the time with which the key was
+/// first buffered. Its changes are written to the changelog at each commit.
 final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
-    /// Takes an update that leaves the buffer.
+    /// Receives an update that is evicted from the buffer.
     interface Taker<K, V> {
         void take(K key, Change<V> change, RecordOrigin origin);
     }
 
-    /// Where an update stands: by time, then by the key's bytes.
+    /// The sort key of an update: its time, then the key's bytes.
     private record Slot(long time, Bytes key) implements Comparable<Slot> {
         @Override
         public int compareTo(Slot other) {
@@ -36,9 +36,9 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         }
     }
 
-    /// Says in the changelog how values are written.
+    /// The version of the value format, which is written as a header of changelog records.
     private static final byte VERSION = 3;
-    /// What an update takes of the heap beside its bytes, and a key that the changelog has yet to hear of; roughly.
+    /// The approximate heap overhead of a buffered update, and of a dirty key that is not yet in the changelog.
     private static final int UPDATE_BYTES = 360;
     private static final int CHANGED_BYTES = 96;
 
@@ -52,9 +52,9 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     private StoreContext context;
     private StoreMeters meters = StoreMeters.NONE;
     private long size;
-    /// Of the input records that updates were made of.
+    /// The size of the raw input keys and values that the buffered updates still reference.
     private long rawBytes;
-    /// What the thread's memory was last told.
+    /// The heap usage that was last reported to the thread's cache.
     private long heapBytes;
     private boolean isOpen;
 
@@ -79,7 +79,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         isOpen = true;
     }
 
-    /// Adds an update. One that waits for the same key gives it its place.
+    /// Adds an update. It replaces a buffered update of the same key, and keeps that update's position in the order.
     void put(long time, K key, Change<V> change, RecordOrigin origin) {
         Bytes keyBytes = place(key);
         byte[] oldValue = bytes(change.oldValue());
@@ -90,7 +90,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         if (logging) {
             changed.add(keyBytes);
         }
-        // Keys that have come and gone would add up until the next commit.
+        // Write to the changelog early, because the dirty keys of evicted updates would accumulate until the commit.
         if (isOverBound() && changed.size() > updates.size() + updates.size() / 4) release();
     }
 
@@ -129,7 +129,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         heapBytes = now;
     }
 
-    /// Whether the buffers of its thread take more than `moldau.state.memory.max.bytes` leaves them.
+    /// Whether this thread's suppression buffers exceed their share of `moldau.state.memory.max.bytes`.
     boolean isOverBound() {
         return context.cache().isOverrun();
     }
@@ -138,7 +138,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         return Long.BYTES + slot.key.get().length + update.size();
     }
 
-    /// Gives updates out, the oldest first, as long as the condition holds.
+    /// Evicts updates, oldest first, while the condition holds.
     void takeWhile(BooleanSupplier condition, Taker<K, V> taker) {
         while (!updates.isEmpty() && condition.getAsBoolean()) {
             Map.Entry<Slot, HeldUpdate> first = updates.firstEntry();
@@ -164,7 +164,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         settle();
     }
 
-    /// Time of the oldest update; the largest number if there is none.
+    /// Returns the time of the oldest update, or `Long.MAX_VALUE` if the buffer is empty.
     long oldestTime() {
         return updates.isEmpty() ? Long.MAX_VALUE : updates.firstKey().time;
     }
@@ -181,12 +181,12 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         return slots.containsKey(place(key));
     }
 
-    /// The value that those below know, if an update waits for the key.
+    /// Returns the value that downstream operators last saw for a key. The key must be in the buffer.
     V priorValue(K key) {
         return value(updates.get(slots.get(place(key))).prior());
     }
 
-    /// Writes changes since the last time to the changelog. Keys that came and went are not there.
+    /// Writes the keys that changed since the last call to the changelog. An evicted key gets only a tombstone.
     @Override
     public boolean release() {
         if (changed.isEmpty()) {

@@ -24,13 +24,13 @@ import moldau.streams.state.ValueAndTimestamp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Rows whose updates are held back for some time, or until their window closes. Only new updates
-/// move the time: what waits when the last one came stays.
+/// The result of `suppress()`: a table whose updates are buffered for a time limit, or until their window closes. Only
+/// new updates advance stream time, so buffered updates are not emitted while the input is idle.
 final class SuppressedRows<K, V>
         implements Rows<K, V>, ProcessorSupplier<K, Change<V>, K, Change<V>> {
     private static final Logger LOG = LoggerFactory.getLogger(SuppressedRows.class);
 
-    /// How much may wait.
+    /// The size limits of the buffer.
     ///
     /// @param isStrict whether a full buffer is an error
     /// @param topicConfig of the changelog; null for none
@@ -94,7 +94,7 @@ final class SuppressedRows<K, V>
         return store.loggingEnabled();
     }
 
-    /// Checks what is known only when the topology is built.
+    /// Returns the graph step. It checks again that the parent is not versioned, which is certain only at build time.
     GraphStep.Part part(String name) {
         return (draft, parents) -> {
             refuseVersions(above);
@@ -135,7 +135,7 @@ final class SuppressedRows<K, V>
         };
     }
 
-    /// Rows as those below know them: without the updates that wait.
+    /// Looks up rows as downstream operators have seen them, ignoring updates that are still buffered.
     private record BufferLookup<K, V>(SuppressBuffer<K, V> buffer, RowLookup<K, V> rows)
             implements RowLookup<K, V> {
         @Override
@@ -197,7 +197,8 @@ final class SuppressedRows<K, V>
             if (buffer.isOverBound()) obeyBound();
         }
 
-        /// A buffer that must not emit early keeps its word, and takes of the heap what it needs for that.
+        /// Emits updates early to get under the memory limit. A strict buffer must not, so it exceeds the limit and
+        /// warns.
         private void obeyBound() {
             if (!limits.isStrict) {
                 buffer.takeWhile(buffer::isOverBound, this::emit);
@@ -213,7 +214,7 @@ final class SuppressedRows<K, V>
             return buffer.count() > limits.recordsMax || buffer.size() > limits.bytesMax;
         }
 
-        /// Deletes of windows say nothing: they were never sent.
+        /// Forwards an update. Tombstones are dropped for final results, because their window was never emitted.
         private void emit(K key, Change<V> change, RecordOrigin origin) {
             if (change.newValue() == null && finalResults) {
                 return;

@@ -27,14 +27,14 @@ import moldau.streams.kstream.internals.Suppression;
 import moldau.streams.processor.ConnectedStoreProvider;
 import moldau.streams.state.KeyValueStore;
 
-/// A table as programs handle it.
+/// The implementation of [KTable].
 final class TableFlow<K, V> extends KTableImpl<K, Object, V> {
     private final GraphPlace<K, V> at;
     private final String queryableStoreName;
     private final Rows<K, V> rows;
 
     /// @param queryableStoreName null if the table cannot be queried
-    /// @param rows what it is made of
+    /// @param rows the operator that produces the table
     TableFlow(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V> rows) {
         this.at = at;
         this.queryableStoreName = queryableStoreName;
@@ -79,8 +79,7 @@ final class TableFlow<K, V> extends KTableImpl<K, Object, V> {
                 queryable, made);
     }
 
-    /// The store that the program asked for; null if it gave no name. Then a number is used up all
-    /// the same.
+    /// Returns the requested store, or null if `Materialized` names none. The latter still consumes a name index.
     private <VR> ChosenStore store(
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> asked, String prefix,
             Serde<VR> valueSerde) {
@@ -92,7 +91,7 @@ final class TableFlow<K, V> extends KTableImpl<K, Object, V> {
         return ChosenStores.rows(asked.storeName(), asked, first(asked.keySerde(), at.keySerde()), valueSerde);
     }
 
-    /// The store of a join, which is there even if the program gave it no name.
+    /// Returns the store of a join result, which is materialized even if `Materialized` names no store.
     private <VR> ChosenStore joinStore(Materialized<K, VR, KeyValueStore<Bytes, byte[]>> asked) {
         needed(asked, "materialized");
         if (at.names().areFormer()) return store(asked, "KTABLE-MERGE-", asked.valueSerde());
@@ -216,7 +215,7 @@ final class TableFlow<K, V> extends KTableImpl<K, Object, V> {
         if (at.names().areFormer()) return toStream().selectKey(mapper, named);
         Flow<KR, V> keyed = (Flow<KR, V>) toStream(named).<KR>selectKey(mapper);
         if (named.name() != null) {
-            // A join below calls its topic after the processor that changes the keys.
+            // A downstream join names its repartition topic after the key-changing processor.
             at.names().former().renamed(keyed.at().name() + "-repartition", named.name() + "-repartition");
         }
         return keyed;

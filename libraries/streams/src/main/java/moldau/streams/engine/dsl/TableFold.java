@@ -4,7 +4,7 @@ import moldau.streams.kstream.Aggregator;
 import moldau.streams.kstream.Initializer;
 import moldau.streams.kstream.Reducer;
 
-/// How the rows of a group become one result: old rows are taken out, new ones added.
+/// The aggregation function of a grouped table, which subtracts old rows and adds new ones.
 ///
 /// @param <A> the result
 interface TableFold<K, V, A> {

@@ -2,10 +2,10 @@ package moldau.streams.engine.dsl;
 
 import moldau.streams.kstream.ValueJoiner;
 
-/// Which rows two tables have in common.
+/// The joiner and the type of a table-table join: inner, left or outer.
 ///
-/// @param leftIsOptional whether rows of the right table have a result alone
-/// @param rightIsOptional whether rows of the left table have a result alone
+/// @param leftIsOptional whether a right row without a match produces a result
+/// @param rightIsOptional whether a left row without a match produces a result
 record TableJoin<V1, V2, VR>(
         ValueJoiner<? super V1, ? super V2, ? extends VR> joiner, boolean leftIsOptional,
         boolean rightIsOptional) {
@@ -17,7 +17,7 @@ record TableJoin<V1, V2, VR>(
         return exists ? joiner.apply(left, right) : null;
     }
 
-    /// The same seen from the right.
+    /// Returns the same join with its sides swapped.
     TableJoin<V2, V1, VR> reversed() {
         return new TableJoin<>((right, left) -> joiner.apply(left, right), rightIsOptional,
                 leftIsOptional);

@@ -55,7 +55,7 @@ final class TableJoinSide<K, V, VO, VR>
                 ((NodeContext) next).dropped();
                 return;
             }
-            // The result has no history: only the newest update of a row counts.
+            // Out-of-order updates of a versioned table are dropped, because only a row's latest version is joined.
             if (isVersioned && !change.isLatest()) {
                 ((NodeContext) next).dropped();
                 return;

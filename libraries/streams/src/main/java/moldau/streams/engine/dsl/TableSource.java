@@ -32,7 +32,7 @@ final class TableSource implements GraphStep.Part {
         return new GraphStep(worker, this);
     }
 
-    /// The topic serves as changelog.
+    /// Uses the source topic as the store's changelog.
     void reuseTopic() {
         reusesTopic = true;
     }

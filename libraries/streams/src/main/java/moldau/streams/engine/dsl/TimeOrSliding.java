@@ -12,7 +12,7 @@ import moldau.streams.kstream.Windows;
 import moldau.streams.processor.ConnectedStoreProvider;
 import moldau.streams.state.WindowStore;
 
-/// The windows of time that a stream may be aggregated by: aligned ones or sliding ones.
+/// The windows of a time-windowed aggregation: either `Windows` or `SlidingWindows`.
 sealed interface TimeOrSliding {
     /// Makes the rows of an aggregation by these windows.
     <K, V, A> WindowedRows<K, A> rows(
@@ -22,7 +22,7 @@ sealed interface TimeOrSliding {
             String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
             EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde);
 
-    /// From the start of a window to its end.
+    /// Returns the window size.
     long sizeMs();
 
     /// How long a window takes late records after its end.
@@ -71,7 +71,7 @@ sealed interface TimeOrSliding {
         }
     }
 
-    /// Windows that follow the records.
+    /// Sliding windows, whose bounds depend on the records' timestamps.
     record Sliding(SlidingWindows windows) implements TimeOrSliding {
         @Override
         public <K, V, A> WindowedRows<K, A> rows(
@@ -79,7 +79,8 @@ sealed interface TimeOrSliding {
             return new SlidingFoldedRows<>(fold, windows, whenClosed(emitStrategy), store);
         }
 
-        /// A new record needs the results of windows that began up to two sizes ago.
+        /// The retention is twice the window size plus grace, because a new record reads windows that started that
+        /// early.
         @Override
         public <K, A> ChosenStore store(
                 String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,

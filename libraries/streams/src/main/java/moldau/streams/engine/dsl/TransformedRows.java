@@ -13,8 +13,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Rows that a transformer of the program makes, with the help of stores. It is asked for deleted
-/// rows, too.
+/// The result of `KTable.transformValues`. The transformer may use stores, and is also called for tombstones.
 final class TransformedRows<K, V, VR>
         implements Rows<K, VR>, ProcessorSupplier<K, Change<V>, K, Change<VR>> {
     private final Rows<K, V> above;
@@ -23,8 +22,8 @@ final class TransformedRows<K, V, VR>
     private final Set<String> otherStores;
     private boolean sendsOldValues;
 
-    /// @param store null if the program did not ask for one
-    /// @param otherStores those that the transformer uses
+    /// @param store null if the result is not materialized
+    /// @param otherStores the stores that the transformer uses
     TransformedRows(
             Rows<K, V> above,
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier,
@@ -93,7 +92,7 @@ final class TransformedRows<K, V, VR>
         return transformer;
     }
 
-    /// Transforms rows again for whoever looks them up, in the context that they had.
+    /// Applies the transformer again on each lookup, with the row's timestamp as the record context.
     private final class TransformingLookup implements RowLookup<K, VR> {
         private final NodeContext task;
         private final RowLookup<K, V> rows;

@@ -19,8 +19,8 @@ import moldau.streams.processor.TaskId;
 import moldau.streams.processor.To;
 import moldau.streams.processor.api.ProcessingContext;
 
-/// What a transformer of table values sees of its surroundings: all but a way to forward records,
-/// because its result is what it returns.
+/// The context of a table's value transformer. It forbids `forward`, because the transformer's return value is its only
+/// result.
 record TransformerContext(ProcessingContext context) implements ProcessorContext {
     private NodeContext task() {
         return (NodeContext) context;

@@ -1,16 +1,16 @@
 package moldau.streams.engine.dsl;
 
-/// Records of a stream join that have no partner yet. One store holds those of both sides, ordered
-/// by time, so that whoever moves the time finds the oldest ones of either side first.
+/// The key and value types for the records of a stream-stream join that have no match yet. One store holds both sides,
+/// ordered by timestamp, so that either side finds the oldest records of both when stream time advances.
 final class Unmatched {
     private Unmatched() {
     }
 
-    /// Where a record waits.
+    /// The store key of an unmatched record.
     record Key<K>(long timestamp, boolean isLeft, K key) {
     }
 
-    /// A record's value.
+    /// The value of an unmatched record, and the side of the join that it came from.
     record Value<V>(boolean isLeft, V value) {
     }
 }

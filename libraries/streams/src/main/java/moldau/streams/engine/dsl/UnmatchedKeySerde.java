@@ -8,7 +8,7 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.store.TakesDefaults;
 
-/// `i64 time, i8 side (1 left, 0 right), key`: bytewise order is order of time.
+/// Serializes the key of an unmatched join record as `i64 time, i8 side (1 left, 0 right), key`, which sorts by time.
 final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaults {
     private static final int KEY_AT = Long.BYTES + 1;
 

@@ -15,7 +15,7 @@ import moldau.streams.engine.store.TakesDefaults;
 /// right), value`.
 final class UnmatchedValuesSerde<V1, V2>
         implements Serde<List<Unmatched.Value<?>>>, TakesDefaults {
-    /// Says that each element has its length before it.
+    /// The format flag for a list whose elements each have a length prefix.
     private static final byte VARIABLE_SIZE = 1;
 
     private Serde<V1> leftSerde;

@@ -6,10 +6,10 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.Record;
 
-/// Sends the updates of a stored table on: at once, or, if the store has a cache, when they leave
-/// it. Then the operations below see only the last of several updates.
+/// Forwards the updates of a materialized table: immediately, or when the store's cache flushes them. With a cache,
+/// downstream operators see only the last of several updates to a key.
 final class Updates<K, V> {
-    /// The time that an update has when it leaves the cache.
+    /// Chooses the timestamp with which an update is forwarded when the cache flushes it.
     interface Time<K> {
         /// @param timestamp of the value
         long of(K key, long timestamp);
@@ -34,14 +34,14 @@ final class Updates<K, V> {
         this.sentByCache = store instanceof ManagedStore managed && managed.listen(listener, withOldValues);
     }
 
-    /// @param cause the record that changed the row; its headers go on
+    /// @param cause the record that changed the row; its headers are forwarded with the update
     void send(Record<?, ?> cause, K key, Change<V> change, long timestamp) {
         if (!sentByCache) {
             next.forward(new Record<>(key, trimmed(change), timestamp, cause.headers()));
         }
     }
 
-    /// The same without headers.
+    /// Forwards an update without headers, unless the store's cache will forward it.
     void send(K key, Change<V> change, long timestamp) {
         if (!sentByCache) {
             next.forward(new Record<>(key, trimmed(change), timestamp));

@@ -16,10 +16,10 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.processor.api.Record;
 
-/// Records of a stream that wait for a table to reach their time. In memory, and in a changelog
-/// under `i8 0, i64 time, key, i32 number`: the number tells records of one key and time apart.
+/// Buffers the stream records of a stream-table join during its grace period. They are kept in memory, and in a
+/// changelog with the key `i8 0, i64 time, key, i32 number`. The number distinguishes records with equal key and time.
 final class WaitingRecords<K, V> implements StateStore, RestoresRecords {
-    /// Where the key begins.
+    /// The position of the record's key within the changelog key.
     private static final int KEY = 1 + Long.BYTES;
 
     private final String name;
@@ -64,7 +64,7 @@ final class WaitingRecords<K, V> implements StateStore, RestoresRecords {
         }
     }
 
-    /// Gives out all records up to a time, the oldest first.
+    /// Removes all records with timestamps up to `time`, oldest first, and passes them to `taker`.
     void takeUntil(long time, BiConsumer<Record<K, V>, RecordOrigin> taker) {
         String topic = context.changelog(name);
         while (!records.isEmpty() && time(records.firstKey()) <= time) {

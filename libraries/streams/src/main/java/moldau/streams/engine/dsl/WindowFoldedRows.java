@@ -15,7 +15,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The values of each key in each window of time, folded into one row.
+/// The table that results from an aggregation over tumbling, hopping, unlimited or custom windows.
 final class WindowFoldedRows<K, V, A>
         implements TimeOrSliding.WindowedRows<K, A>,
                 ProcessorSupplier<K, V, Windowed<K>, Change<A>> {
@@ -79,7 +79,7 @@ final class WindowFoldedRows<K, V, A>
                     : new ClosedWindows(context, store);
         }
 
-        /// Null values are handed to the program's function.
+        /// Records with null values are not dropped, but passed to the aggregator.
         @Override
         public void process(Record<K, V> record) {
             if (record.key() == null) {

@@ -9,7 +9,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// Gives results of windows on: with every update, or once when the window closes.
+/// Forwards window aggregates, either on every update or once when the window closes.
 final class WindowResults<K, A> {
     private final ProcessorContext<Windowed<K>, Change<A>> next;
     private final WindowRows<K, A> rows;
@@ -28,7 +28,7 @@ final class WindowResults<K, A> {
         this.closing = closing;
     }
 
-    /// Stores a result and sends it on if it is time.
+    /// Stores an aggregate, and forwards it unless results are emitted on window close.
     void put(Record<K, ?> cause, Window window, Change<A> change, long timestamp) {
         rows.put(cause.key(), change.newValue(), timestamp, window.start());
         if (updates != null) {
@@ -36,11 +36,11 @@ final class WindowResults<K, A> {
         }
     }
 
-    /// Emits the results of windows that have closed since the last time.
+    /// Emits the results of the windows that have closed since the last emission.
     ///
-    /// @param closeTime how far the time of closed windows has come
-    /// @param sizeMs from the start of a window to its end
-    /// @param endIsPart whether a window still is open when its end is reached
+    /// @param closeTime stream time minus the grace period
+    /// @param sizeMs the window size
+    /// @param endIsPart whether the window's end is inclusive
     void emitClosed(Record<K, ?> cause, long closeTime, long sizeMs, boolean endIsPart) {
         if (closing == null || !closing.isDue(closeTime)) {
             return;

@@ -11,7 +11,7 @@ import moldau.streams.state.TimestampedWindowStoreWithHeaders;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
-/// The store of a windowed table's results, whichever format the program chose.
+/// A common interface to timestamped window stores with and without headers.
 interface WindowRows<K, A> {
     /// The result of a key in the window that starts then; null if there is none.
     ValueAndTimestamp<A> get(K key, long start);
@@ -38,7 +38,7 @@ interface WindowRows<K, A> {
                 : new Plain<>((TimestampedWindowStore<K, A>) store);
     }
 
-    /// Keeps the time of each result.
+    /// Adapts a timestamped window store without headers.
     record Plain<K, A>(TimestampedWindowStore<K, A> store) implements WindowRows<K, A> {
         @Override
         public ValueAndTimestamp<A> get(K key, long start) {
@@ -68,7 +68,7 @@ interface WindowRows<K, A> {
         }
     }
 
-    /// Keeps headers, too; those of results are empty.
+    /// Adapts a window store with headers. The stored headers are always empty.
     record WithHeaders<K, A>(TimestampedWindowStoreWithHeaders<K, A> store)
             implements WindowRows<K, A> {
         @Override
@@ -104,7 +104,7 @@ interface WindowRows<K, A> {
         }
     }
 
-    /// Results without the headers that lie beside them.
+    /// An iterator that strips the headers from each aggregate.
     record WithoutHeaders<K, A>(KeyValueIterator<K, ValueTimestampHeaders<A>> rows)
             implements KeyValueIterator<K, ValueAndTimestamp<A>> {
         @Override

@@ -18,7 +18,7 @@ import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.WindowedSerdes;
 import moldau.streams.state.WindowStore;
 
-/// A grouped stream with windows of time, as programs handle it.
+/// The implementation of [TimeWindowedKStream].
 final class WindowedFlow<K, V> implements TimeWindowedKStream<K, V> {
     private final GroupedFlow<K, V> group;
     private final TimeOrSliding windows;

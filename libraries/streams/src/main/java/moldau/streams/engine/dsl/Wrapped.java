@@ -7,25 +7,25 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.store.TakesDefaults;
 
-/// Halves of serdes that wrap the program's own ones. They are used alone by topics, and have to be
-/// told the application's defaults then.
+/// Serializers and deserializers for the internal serdes that wrap the application's serdes. Sources and sinks hold
+/// only a deserializer or serializer, so these pass the application's default serdes on to the wrapping serde.
 final class Wrapped {
     private Wrapped() {
     }
 
-    /// Makes bytes of an object.
+    /// Serializes an object.
     interface Writing<T> {
         /// @param headers null if there are none
         byte[] bytes(String topic, Headers headers, T data);
     }
 
-    /// Makes an object of bytes.
+    /// Deserializes an object.
     interface Reading<T> {
         /// @param headers null if there are none
         T object(String topic, Headers headers, byte[] data);
     }
 
-    /// @param serde that is told the defaults
+    /// @param serde the wrapping serde, which receives the application's default serdes
     record Writer<T>(TakesDefaults serde, Writing<T> writing)
             implements Serializer<T>, TakesDefaults {
         @Override
@@ -49,7 +49,7 @@ final class Wrapped {
         }
     }
 
-    /// @param serde that is told the defaults
+    /// @param serde the wrapping serde, which receives the application's default serdes
     record Reader<T>(TakesDefaults serde, Reading<T> reading)
             implements Deserializer<T>, TakesDefaults {
         @Override

@@ -1,9 +1,9 @@
-/// What programs write with `moldau.streams.kstream` becomes a topology here.
+/// Translates the DSL of `moldau.streams.kstream` into a topology.
 ///
-/// Each call adds a [GraphStep] to a [Graph]. When the topology is built the graph is optimized and
-/// written into a [moldau.streams.engine.topology.TopologyDraft]. Names count on from one number for each
-/// call, because changelogs and repartition topics are named after them and outlive the program.
+/// Each DSL call adds a [GraphStep] to a [Graph]. At build time the graph is optimized and written into a
+/// [moldau.streams.engine.topology.TopologyDraft]. Generated names use one running index and must stay stable, because
+/// changelogs and repartition topics are named after them.
 ///
-/// Read [Flow] (streams) and [TableFlow] (tables) first. What works on records at run time lies beside
-/// them: a table is made of [Rows], updates travel as [Change].
+/// Read [Flow] (streams) and [TableFlow] (tables) first. The processors are in this package too: [Rows] is the operator
+/// that produces a table, and [Change] is an update that it forwards.
 package moldau.streams.engine.dsl;

@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 import moldau.streams.errors.TaskIdFormatException;
 import moldau.streams.processor.TaskId;
 
-/// What a thread tells its group beyond what Kafka Streams does. It travels as tags, which others pass over.
+/// Moldau's additions to a thread's group subscription. They are sent as client tags, which Kafka Streams ignores.
 ///
-/// @param had tasks that the instance ran before it was started anew
-/// @param ready tasks on standby whose stores keep up with their changelogs. Offsets cannot say that: under load they
-///     are old when the leader looks at them
-/// @param coming tasks that the last assignment moves to this instance. Offsets cannot say that either: a task has none
-///     while its snapshot is being copied
-/// @param snapshots `host:port` at which the instance has snapshots, with an empty host if that is the one from which
-///     it talks to the brokers; empty if it has none
+/// @param had the tasks that the instance ran before its restart
+/// @param ready the standby tasks that have caught up. The reported offsets cannot show that, because under load they
+///     are outdated by the time the leader reads them
+/// @param coming the tasks that the last assignment is moving to this instance. Offsets cannot show that either,
+///     because a task has none while its snapshot is being copied
+/// @param snapshots the `host:port` at which the instance serves snapshots, or empty if it serves none. An empty host
+///     means the address from which the instance connects to the brokers
 /// @param certificate the fingerprint of the instance's TLS certificate for snapshots; empty if it has none
 public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<TaskId> coming, String snapshots,
         String certificate) {
-    /// Of Kafka Streams, and of Moldau's first release.
+    /// The value for members that send no announcement: Kafka Streams, and Moldau's first release.
     static final Announcement NONE = new Announcement(Mood.UNTOLD, Set.of(), Set.of(), "", "");
 
     static final String PREFIX = "moldau.";
@@ -28,21 +28,21 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
     private static final String HAD = PREFIX + "had";
     private static final String READY = PREFIX + "ready";
     private static final String COMING = PREFIX + "coming";
-    /// Instances that copy snapshots without TLS use the tags `moldau.snapshots` and `moldau.key`. So neither kind
-    /// calls the other, and both read their changelogs instead.
+    /// These tags differ from `moldau.snapshots` and `moldau.key`, which instances without snapshot TLS use. The two
+    /// kinds therefore never connect to each other, and restore from changelogs instead.
     private static final String SNAPSHOTS = PREFIX + "tls.address";
     private static final String CERTIFICATE = PREFIX + "tls.sha256";
 
     public enum Mood {
         UNTOLD,
         WORKING,
-        /// It would keep the tasks waiting that it gets.
+        /// The instance is paused, so it would not process tasks that are assigned to it.
         PAUSED,
-        /// It is being closed, and wants others to have its tasks first.
+        /// The instance is closing, and wants to hand its tasks over first.
         LEAVING
     }
 
-    /// The announcement of a thread to whose instance no task is moving.
+    /// Creates the announcement of an instance that has no incoming tasks.
     public Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, String snapshots, String certificate) {
         this(mood, had, ready, Set.of(), snapshots, certificate);
     }
@@ -54,7 +54,7 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
         return tags;
     }
 
-    /// What it does not know, as of a later release, counts as not said.
+    /// Parses client tags. Unknown values, such as those of a later release, are treated as absent.
     static Announcement of(Map<String, String> tags) {
         if (!tags.containsKey(MOOD)) return NONE;
         Mood mood = Mood.UNTOLD;
@@ -68,7 +68,7 @@ public record Announcement(Mood mood, Set<TaskId> had, Set<TaskId> ready, Set<Ta
         return tasks.stream().map(TaskId::toString).collect(Collectors.joining(","));
     }
 
-    /// @return none if the text is not one of [#text]
+    /// Parses a list that [#text] wrote. Returns an empty set if it is malformed.
     public static Set<TaskId> tasks(String text) {
         Set<TaskId> tasks = new TreeSet<>();
         try {

@@ -15,10 +15,10 @@ import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 
-/// An application from outside: its instances and what each works on, as their group has it. They may be
-/// of Kafka Streams as well.
+/// The instances of an application and their tasks, decoded from the description of its group. This also works for
+/// instances that run Kafka Streams.
 public record Census(List<Process> processes) {
-    /// The assignor that all threads of such applications name.
+    /// The assignor name with which all Streams threads join a classic group.
     public static final String ASSIGNOR = "stream";
 
     /// An instance.
@@ -33,7 +33,7 @@ public record Census(List<Process> processes) {
             Map<TaskId, Set<TopicPartition>> active, Set<TaskId> standby, Set<TaskId> coming,
             Announcement announcement) {}
 
-    /// @throws Malformed if one of them is no Streams thread, or of a version that cannot be read
+    /// @throws Malformed if a member is not a Streams thread, or uses an unsupported subscription version
     public static Census of(List<Groups.Participant> threads) {
         Map<UUID, List<Groups.Participant>> byProcess = new LinkedHashMap<>();
         for (Groups.Participant each : threads) {
@@ -68,7 +68,7 @@ public record Census(List<Process> processes) {
                 Announcement.of(first.tags()));
     }
 
-    /// Of a streams group.
+    /// Decodes the description of a streams group (KIP-1071).
     ///
     /// @throws Malformed if its members do not name their processes and tasks as Streams does
     public static Census of(StreamsGroups.Running group) {

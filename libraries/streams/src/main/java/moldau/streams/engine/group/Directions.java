@@ -3,20 +3,20 @@ package moldau.streams.engine.group;
 import java.util.Set;
 import moldau.streams.processor.TaskId;
 
-/// What the leader tells an instance beyond what Kafka Streams does. It travels behind the assignment, where others
-/// do not look.
+/// Moldau's additions to a thread's assignment. They are appended to its user data, where Kafka Streams ignores them.
 ///
-/// @param coming tasks that the instance is to run once it has their state and others have let go of them
+/// @param coming the tasks that the instance will run once it has their state and their current owners have revoked
+///     them
 public record Directions(Leave leave, Set<TaskId> coming) {
     public static final Directions NONE = new Directions(Leave.UNHEARD, Set.of());
 
-    /// The answer to an instance that is leaving. The order is that of their numbers in the protocol.
+    /// The leader's response to an instance that wants to hand over its tasks. Ordinals are serialized.
     public enum Leave {
-        /// Nobody will take its tasks while it is here, or it has not asked.
+        /// The instance has not requested a handover, or no other instance will take its tasks while it is a member.
         UNHEARD,
-        /// Its tasks are on their way to others.
+        /// The instance should wait, because its tasks are being moved to other instances.
         WAIT,
-        /// It has nothing any more that anybody is going to take.
+        /// The instance can leave, because it has no tasks left to hand over.
         GO
     }
 }

@@ -13,7 +13,7 @@ import moldau.streams.processor.assignment.KafkaStreamsState;
 import moldau.streams.processor.assignment.ProcessId;
 import moldau.streams.state.HostInfo;
 
-/// An instance as a program's assignor sees it.
+/// The state of an instance as it is presented to a custom `TaskAssignor`.
 record InstanceState(ProcessId processId, Instance instance, Map<TaskId, AssignableTask> tasks, boolean hasLags)
         implements KafkaStreamsState {
     @Override

@@ -7,7 +7,7 @@ import moldau.streams.processor.TaskId;
 import moldau.streams.processor.assignment.AssignmentConfigs;
 import moldau.streams.processor.assignment.TaskAssignor;
 
-/// The assignor that `task.assignor.class` names, with what it may ask beside what the group knows.
+/// The custom assignor from `task.assignor.class`, with the inputs that it needs beyond the members' subscriptions.
 ///
 /// @param stores the names of a task's stores
 /// @param changelogs the partitions that restore them

@@ -26,7 +26,7 @@ import moldau.streams.processor.assignment.TaskAssignor.AssignmentError;
 import moldau.streams.processor.assignment.TaskInfo;
 import moldau.streams.processor.assignment.TaskTopicPartition;
 
-/// Which instance runs which task, as a [TaskAssignor] of the program decides it.
+/// Places tasks on instances by calling a custom [TaskAssignor].
 final class ProgramPlacement implements ApplicationState {
     private final Map<TaskId, AssignableTask> tasks = new TreeMap<>();
     private final Map<ProcessId, Instance> instances = new TreeMap<>();
@@ -70,7 +70,7 @@ final class ProgramPlacement implements ApplicationState {
         return List.copyOf(instances.values());
     }
 
-    /// When instances are to ask for the next rebalance, by process id.
+    /// Returns the follow-up rebalance deadlines, by process id.
     Map<UUID, Long> followUps() {
         return followUps;
     }

@@ -16,8 +16,8 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.EndpointPartitions;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 
-/// One thread's place in a streams group (KIP-1071), as a machine: it says when a heartbeat is due and what is in it,
-/// and eats the answers. No I/O.
+/// The state machine of one thread's membership in a streams group (KIP-1071). It decides when to send a heartbeat,
+/// builds the request and handles the response. It does no I/O.
 ///
 /// ```
 ///   OUT --introduced--> JOINING --answered--> IN --fenced, or no poll--> EXPELLED
@@ -25,10 +25,10 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 ///                          +------------------- tasks dropped --------------+
 /// ```
 ///
-/// It claims a task from the moment it is told of it until the thread has closed it. A broker may hand on at once
-/// what a member does not claim, and the thread may be opening the task just then.
+/// The member reports a task as owned from its assignment until the thread has closed it. The broker may immediately
+/// reassign a task that is not reported, even while the thread is opening it.
 public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHeartbeatRequest> {
-    /// Codes of statuses.
+    /// The status codes of a StreamsGroupHeartbeat response.
     public static final byte MISSING_SOURCE_TOPICS = 1;
     public static final byte INCORRECTLY_PARTITIONED_TOPICS = 2;
     public static final byte MISSING_INTERNAL_TOPICS = 3;
@@ -38,12 +38,12 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     private static final int JOINS = 0;
     private static final int LEAVES = -1;
     private static final int IS_AWAY = -2;
-    /// Between attempts to join that the broker refuses for the time being.
+    /// The backoff after a heartbeat fails with a non-retriable error, such as a temporarily rejected join.
     private static final long REFUSED_MS = 500;
 
     public enum State { OUT, JOINING, IN, EXPELLED }
 
-    /// Tasks by role. To a thread, warming up is standing by.
+    /// A member's tasks by role. A thread treats warm-up tasks like standby tasks.
     public record Roles(Set<TaskId> active, Set<TaskId> standby, Set<TaskId> warmup) {
         static final Roles NONE = new Roles(Set.of(), Set.of(), Set.of());
 
@@ -62,9 +62,9 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         }
     }
 
-    /// What the thread is to act on. With a new epoch the same tasks may have other partitions.
+    /// An assignment that the thread must apply. In a new epoch the same tasks may have different partitions.
     ///
-    /// @param round counts the times that the thread has dropped its tasks, and needs to be told them again
+    /// @param round how often the thread has dropped its tasks; a new value makes it apply the same assignment again
     public record Orders(Roles tasks, List<EndpointPartitions> endpoints, int epoch, int round, boolean isToEnd) {}
 
     private final long backoffMs;
@@ -79,9 +79,9 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     private boolean asksForTheEnd;
     private Roles told = Roles.NONE;
     private Roles held = Roles.NONE;
-    /// Null when it has to be said again.
+    /// The owned tasks that were last reported to the coordinator. Null if they must be sent again.
     private Roles said;
-    /// Null while there is nothing new.
+    /// The task offsets for the next heartbeat. Null if there are no new ones.
     private List<TaskOffset> offsets;
     private long offsetsAtMs = Long.MAX_VALUE;
     private int offsetIntervalMs;
@@ -99,7 +99,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         this.backoffMs = backoffMs;
     }
 
-    /// @param introduction all that never changes: ids, topology, endpoint, tags and the time that a rebalance may take
+    /// @param introduction the constant fields of the join request: ids, topology, endpoint, tags and rebalance timeout
     public void introduce(StreamsGroupHeartbeatRequest introduction) {
         this.introduction = introduction;
         state = State.JOINING;
@@ -109,8 +109,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         return state;
     }
 
-    /// -1 while it has not joined. One that was expelled goes by its last epoch until it has dropped its tasks, so
-    /// that a transaction cannot commit their offsets as those of no member.
+    /// Returns the member epoch, or -1 before the member has joined. A fenced member keeps its last epoch until it has
+    /// dropped its tasks, so that a transaction cannot commit their offsets as a non-member and escape fencing.
     public int epoch() {
         return epoch > JOINS ? epoch : -1;
     }
@@ -120,34 +120,36 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
                 : new CommitIdentity(Errors.NONE, epoch, introduction.memberId(), introduction.instanceId(), tenure);
     }
 
-    /// An epoch passes whenever the group changes. A commit goes with the newest if nothing was given up since.
+    /// Updates a commit to the current member epoch, provided that no active task was revoked since the commit began.
+    /// The epoch advances with every change of the group.
     public CommitIdentity renewed(CommitIdentity asked) {
         return state == State.IN && asked.generation() > JOINS && asked.tenure() == tenure ? identity() : asked;
     }
 
-    /// Has the next heartbeat leave at once.
+    /// Makes the next heartbeat go out immediately.
     public void hurry() {
         beatAtMs = Long.MIN_VALUE;
     }
 
-    /// The thread has dropped its tasks. It gets them again when the broker has confirmed that they are still its own.
+    /// Called when the thread has dropped its tasks. It reopens them after a heartbeat confirms that it still owns
+    /// them.
     public void startRound(boolean asksForTheEnd) {
         this.asksForTheEnd |= asksForTheEnd;
         startsRound = true;
         hurry();
     }
 
-    /// Whether the broker wants to hear how far the thread's stores are. Older ones refuse to.
+    /// Whether it is time to report task offsets. Always false with older brokers, which reject them.
     public boolean wantsOffsets(long nowMs) {
         return state == State.IN && nowMs >= offsetsAtMs;
     }
 
-    /// @param sums by task, over its changelogs; negative for a task that runs
+    /// @param sums each task's sum of changelog offsets; negative for a running task
     public void report(Map<TaskId, Long> sums, long nowMs) {
         offsets = sums.entrySet().stream().filter(each -> each.getValue() >= 0).map(each -> new TaskOffset(
                 Integer.toString(each.getKey().subtopology()), each.getKey().partition(), each.getValue())).toList();
         offsetsAtMs = nowMs + offsetIntervalMs;
-        // The first assignment is to go by them.
+        // Send the offsets immediately, so that the first assignment takes them into account.
         if (obeyed == null && !offsets.isEmpty()) hurry();
     }
 
@@ -165,7 +167,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     @Override
     public StreamsGroupHeartbeatRequest beat(long nowMs) {
         if (nowMs < dueMs()) return null;
-        // Kafka's broker takes a heartbeat without the endpoint to mean that there is none any more.
+        // The endpoint is always sent, because Kafka's broker clears it when a heartbeat omits it.
         var request = (state == State.JOINING ? introduction : bare().withUserEndpoint(introduction.userEndpoint()))
                 .withMemberEpoch(epoch).withEndpointInformationEpoch(endpointsEpoch).withTaskOffsets(offsets);
         Roles claimed = held.with(told);
@@ -217,7 +219,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         notBeforeMs = nowMs + backoffMs;
     }
 
-    /// @return false if it was sent by the member that this one was before it left
+    /// @return false if the response is stale, because the member has left the group since it sent the request
     public boolean answered(StreamsGroupHeartbeatRequest request, StreamsGroupHeartbeatResponse answer, long nowMs) {
         if (request != unanswered) return false;
         short error = answer.errorCode();
@@ -244,7 +246,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         return true;
     }
 
-    /// Whether the group has gone on without the member, which may join again. A group goes with its last member.
+    /// Whether the error means that the member was removed from the group and may rejoin. `GROUP_ID_NOT_FOUND` counts
+    /// too, because a group can be deleted when its last member is removed.
     public static boolean isExpulsion(StreamsGroupHeartbeatRequest request, short error) {
         return error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH
                 || error == Errors.GROUP_ID_NOT_FOUND && request.memberEpoch() != JOINS;
@@ -258,7 +261,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         return statuses.stream().anyMatch(each -> each.statusCode() == code);
     }
 
-    /// What the thread has yet to act on; null if nothing. Until the group is ready, having no tasks is no news.
+    /// Returns the assignment that the thread has yet to apply, or null. An empty assignment is not passed on while the
+    /// group is waiting for topics or delaying its assignment.
     public Orders orders() {
         if (state != State.IN) return null;
         boolean isToEnd = has(SHUTDOWN_APPLICATION);
@@ -271,20 +275,20 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         return orders;
     }
 
-    /// The thread has these tasks and no others.
+    /// Records that the thread has applied this assignment, and owns no other tasks.
     public void obeyed(Orders orders) {
         if (state != State.IN) return;
         if (!orders.tasks.active.containsAll(held.active)) tenure++;
-        // What it has given up is state that it has on disk.
+        // Revoked tasks leave state on disk, so report their offsets right away.
         if (!orders.tasks.equals(held) && offsetIntervalMs > 0) offsetsAtMs = Long.MIN_VALUE;
         obeyed = orders;
         held = orders.tasks;
         if (!held.with(told).equals(said)) hurry();
     }
 
-    /// The thread has not polled for too long.
+    /// Leaves the group because the thread has exceeded `max.poll.interval.ms`.
     ///
-    /// @return what tells the coordinator; null if the member is not in the group anyway
+    /// @return the leave heartbeat to send; null if the member is not in the group
     @Override
     public StreamsGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
@@ -299,8 +303,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         epoch = JOINS;
     }
 
-    /// @param isBack whether its tasks are to wait for it, which only those of a static member can
-    /// @return what tells the coordinator; null if it does not know the member
+    /// @param isBack whether the member leaves temporarily and keeps its tasks, which only a static member can do
+    /// @return the leave heartbeat to send; null if the coordinator does not know the member
     public StreamsGroupHeartbeatRequest leave(boolean isBack) {
         out(State.OUT);
         return isKnown ? farewell(isBack) : null;

@@ -18,7 +18,7 @@ import moldau.streams.processor.TaskId;
 ///
 /// @param <H> an instance or a thread
 final class SubTopologySpread<H> {
-    /// What a holder has of a task now. The later the constant, the more it costs to run the task there.
+    /// How much of a task's state an instance or thread has. Later constants make it costlier to run the task there.
     enum Tie {
         /// The task must not be given to another holder.
         FIXED,
@@ -34,7 +34,7 @@ final class SubTopologySpread<H> {
     private final Map<TaskId, H> placed;
     private final ToIntFunction<H> threads;
     private final BiFunction<H, TaskId, Tie> tie;
-    /// By holder and sub-topology.
+    /// The tasks of each instance or thread, by sub-topology.
     private final Map<H, Map<Integer, List<TaskId>>> held = new IdentityHashMap<>();
     private final List<H> holders = new ArrayList<>();
 
@@ -49,12 +49,12 @@ final class SubTopologySpread<H> {
         });
     }
 
-    /// Only chooses which tasks move, and moves no more of them. It is for tasks whose state would have to follow.
+    /// Balances by changing which tasks move, without adding moves. Meant for stateful tasks, which are costly to move.
     void withoutMoreMoves() {
         exchangeAll(0);
     }
 
-    /// Also moves tasks that could have stayed.
+    /// Balances as far as possible, even if that moves tasks that could have stayed.
     void fully() {
         exchangeAll(0);
         exchangeAll(Integer.MAX_VALUE);

@@ -17,14 +17,13 @@ import moldau.streams.engine.store.Meaning;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 
-/// Pushes the changes of a store to one who listens, as server-sent events. They come from the store's
-/// changelog, so it does not matter where its tasks run, nor whether they move.
+/// Streams the changes of a store to an HTTP client as server-sent events. They are read from the store's changelog, so
+/// it does not matter where its tasks run or whether they move.
 ///
-/// The id of an event says how far the changelog has been read; a listener that comes back with it
-/// goes on from there.
+/// An event's id holds the changelog offsets, so that a client that reconnects with it resumes from there.
 final class Changes {
     private static final Duration POLL = Duration.ofMillis(500);
-    /// Whoever has gone is noticed at the latest then.
+    /// The interval of keep-alive messages, whose failure reveals that a client has disconnected.
     private static final long BEAT_NANOS = 10_000_000_000L;
     private static final byte[] BEAT = {':', '\n', '\n'};
 
@@ -33,8 +32,8 @@ final class Changes {
     private final Map<TopicPartition, Long> next = new TreeMap<>();
     private final boolean isResumed;
 
-    /// @param changelog partitions to read
-    /// @param lastId of the event that the listener had last; null for a new one
+    /// @param changelog the partitions to read
+    /// @param lastId the client's `Last-Event-ID`; null for a new client
     Changes(Response response, Consumer reader, List<TopicPartition> changelog, String lastId) {
         this.response = response;
         this.reader = reader;
@@ -54,12 +53,13 @@ final class Changes {
         return isResumed;
     }
 
-    /// The last event of a stream that cannot be served just now.
+    /// Returns the final event for an event stream that is temporarily unavailable.
     static byte[] failure(byte[] json) {
         return event("event: failure\ndata: ", json);
     }
 
-    /// A line break would end the event's data. In JSON it can stand only where a space can.
+    /// Formats an event on one line, because a line break would end its data. In JSON, a space can replace any line
+    /// break.
     private static byte[] event(String before, byte[] json) {
         String line = new String(json, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' ');
         return (before + line + "\n\n").getBytes(StandardCharsets.UTF_8);
@@ -70,21 +70,22 @@ final class Changes {
         return Arrays.stream(id.split("-")).map(Long::valueOf).toList();
     }
 
-    /// What there is now comes before what changes: a change in between comes twice.
+    /// Sends the current rows, before any changes. A change made while the rows were read may be delivered twice.
     void tell(byte[] rows) throws IOException {
         send("event: now\ndata: ", rows);
     }
 
-    /// Returns when the instance ends, and throws when the listener has gone.
+    /// Streams changes until the instance shuts down. Throws if the client disconnects.
     ///
-    /// @param key whose changes are wanted, as its store serializes it; null for all
+    /// @param key the serialized key whose changes to send; null for all keys
     void follow(Meaning<?, ?> meaning, byte[] key, BooleanSupplier isEnding) throws IOException {
         write(BEAT);
         long toldNanos = System.nanoTime();
         while (!isEnding.getAsBoolean()) {
             for (Received each : reader.poll(POLL)) {
                 next.put(new TopicPartition(each.topic(), each.partition()), each.offset() + 1);
-                // An input may have records without keys, which its table has passed over.
+                // A source topic that serves as the changelog may have records without keys, which the table has
+                // skipped.
                 if (each.key() == null) continue;
                 StoreRow row = new StoreRow(meaning.loggedKey(each.key()), meaning.loggedValue(each.value()),
                         each.timestampMs());

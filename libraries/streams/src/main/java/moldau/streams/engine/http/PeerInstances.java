@@ -8,9 +8,9 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import moldau.streams.state.HostInfo;
 
-/// Asks other instances of the application, at their `application.server`.
+/// Forwards HTTP queries to other instances of the application, at their `application.server`.
 final class PeerInstances implements AutoCloseable {
-    /// How many instances a question has passed; none if a user asks.
+    /// The header that counts how often a query has been forwarded. It is absent from a user's request.
     static final String HOPS = "Moldau-Hops";
     private static final Duration CONNECT = Duration.ofSeconds(2);
     private static final Duration ANSWER = Duration.ofSeconds(10);
@@ -18,11 +18,11 @@ final class PeerInstances implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder()
             .connectTimeout(CONNECT).version(HttpClient.Version.HTTP_1_1).build();
 
-    /// An answer of another instance, with its status.
+    /// The HTTP response of another instance.
     record Answer(int status, byte[] body) {}
 
-    /// @param path with its query, as it came
-    /// @param hops that the question has behind it when it arrives
+    /// @param path the original request's path and query string
+    /// @param hops how often the query has been forwarded, including this time
     Answer ask(HostInfo host, String path, int hops) {
         String name = host.host().indexOf(':') < 0 ? host.host() : "[" + host.host() + "]";
         URI address = URI.create("http://" + name + ":" + host.port() + path);

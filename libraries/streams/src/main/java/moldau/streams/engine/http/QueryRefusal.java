@@ -1,12 +1,12 @@
 package moldau.streams.engine.http;
 
-/// An answer that is none, in words for who asked.
+/// A failed query, with the HTTP status and the message for the client.
 final class QueryRefusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     final int status;
 
-    /// @param status of HTTP
+    /// @param status the HTTP status code
     QueryRefusal(int status, String message) {
         super(message, null, false, false);
         this.status = status;

@@ -35,12 +35,12 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows the stores of an application over HTTP; nothing can be changed.
+/// Serves the stores of an application over HTTP, read-only.
 ///
 /// ```
 ///   GET /stores                 their names
 ///   GET /stores/NAME            rows: from, to, since, until, limit, stale
-///   GET /stores/NAME/KEY        what there is of a key
+///   GET /stores/NAME/KEY        the key's value or windows
 ///   Accept: text/event-stream   the same, and then each change
 /// ```
 public final class QueryServer implements AutoCloseable {
@@ -62,7 +62,7 @@ public final class QueryServer implements AutoCloseable {
         this.server = server;
     }
 
-    /// Takes the port; answers once there is something to [#show].
+    /// Binds the port. Queries fail with status 503 until [#show] is called.
     ///
     /// @param port 0 for any
     /// @throws IOException if it cannot listen there
@@ -70,7 +70,7 @@ public final class QueryServer implements AutoCloseable {
         Server server = new Server(VirtualThreads.areSupported() ? virtualThreads() : platformThreads());
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
-        // Keys may hold what is ambiguous in a path, encoded; each part is decoded once.
+        // Keys may contain an encoded slash or percent sign. That is safe, because each segment is decoded only once.
         configuration.setUriCompliance(UriCompliance.from(Set.of(
                 UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR, UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING)));
         var connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(configuration));
@@ -98,7 +98,8 @@ public final class QueryServer implements AutoCloseable {
         return pool;
     }
 
-    /// For Java 17. Each listener holds a thread, and as many again are left for other calls.
+    /// The thread pool for Java 17. Each event stream occupies a thread, and half of the pool is left for other
+    /// requests.
     private static ThreadPool platformThreads() {
         var pool = new QueuedThreadPool(2 * LISTENERS_MAX, 2);
         pool.setName(THREAD_NAME);
@@ -143,7 +144,7 @@ public final class QueryServer implements AutoCloseable {
                 refuse(request, response, 503, moved.getMessage() + ": try again", callback);
             } catch (Exception failure) {
                 if (response.isCommitted()) {
-                    // Who listened has gone.
+                    // The client has disconnected during the response.
                     callback.failed(failure);
                     return true;
                 }
@@ -186,7 +187,7 @@ public final class QueryServer implements AutoCloseable {
     private void answer(Request request, Response response) throws Exception {
         String host = request.getHeaders().get("Host");
         if (!names.contains(withoutPort(host))) {
-            // A page of another site could read the stores through a name of its own that leads here.
+            // This prevents DNS rebinding, by which a foreign web page could read the stores under its own host name.
             throw new QueryRefusal(403, "these stores are not served under the host name " + host
                     + ": set application.server to the name that clients use");
         }
@@ -237,7 +238,7 @@ public final class QueryServer implements AutoCloseable {
         }
     }
 
-    /// @return null if there is nothing yet
+    /// Returns the current rows as JSON, or null if the key does not exist yet.
     private byte[] now(Request request, String store, String key, StoreRequest asked) {
         try {
             return rows(request, store, key, asked);

@@ -15,8 +15,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Rows as JSON. Numbers, texts and truth values are what they are; of all others the bytes count, as
-/// the store's serde makes them: JSON stays JSON, text is text, and the rest is Base64.
+/// Writes store rows as JSON. Numbers, strings and booleans are written directly. Other objects are serialized with the
+/// store's serde, and the bytes are written as JSON if they are JSON, as a string if they are UTF-8, or else as Base64.
 final class RowJson {
     private static final JsonFactory FACTORY = new JsonFactory();
 
@@ -30,7 +30,7 @@ final class RowJson {
         return bytes.toByteArray();
     }
 
-    /// @param more lists of rows that others wrote
+    /// @param more JSON arrays of rows that other instances returned
     static byte[] rows(List<StoreRow> rows, Meaning<?, ?> meaning, List<byte[]> more, int limit) {
         return written(json -> {
             json.writeStartArray();
@@ -116,7 +116,7 @@ final class RowJson {
         }
     }
 
-    /// Whether a text is one object or list.
+    /// Whether the text is exactly one JSON object or array.
     private static boolean isStructure(String text) {
         if (!text.startsWith("{") && !text.startsWith("[")) return false;
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), text)) {

@@ -12,7 +12,7 @@ import moldau.streams.state.SessionStore;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.WindowStore;
 
-/// Reads rows from the partitions of a store that are here, whatever kind of store it is.
+/// Reads rows from the local partitions of any built-in type of store.
 final class RowReader {
     private final List<StateStore> partitions;
     private final Meaning<?, ?> meaning;
@@ -41,7 +41,7 @@ final class RowReader {
         return key(meaning, text);
     }
 
-    /// @throws QueryRefusal if the text is no key of the store
+    /// @throws QueryRefusal if the text cannot be parsed as a key of the store
     static Object key(Meaning<?, ?> meaning, String text) {
         try {
             return meaning.key(text);
@@ -50,7 +50,7 @@ final class RowReader {
         }
     }
 
-    /// What there is of a key: one row, or one for each of its windows.
+    /// Returns the rows of a key: one row, or one for each of its windows.
     @SuppressWarnings("unchecked")
     List<StoreRow> of(Object key, StoreRequest asked) {
         List<StoreRow> rows = new ArrayList<>();
@@ -68,7 +68,7 @@ final class RowReader {
         return whole(rows);
     }
 
-    /// All there is, or what lies between two keys.
+    /// Returns all rows, or those in the requested key range.
     List<StoreRow> all(StoreRequest asked) {
         Object from = asked.from() == null ? null : key(asked.from());
         Object to = asked.to() == null ? null : key(asked.to());
@@ -77,7 +77,7 @@ final class RowReader {
         return whole(rows);
     }
 
-    /// A partition that was closed meanwhile may have read as an empty one.
+    /// Fails if a partition was closed during the read, because it may then have appeared empty.
     private List<StoreRow> whole(List<StoreRow> rows) {
         for (StateStore each : partitions) {
             if (!each.isOpen()) throw new StateStoreMigratedException("a partition of " + each.name() + " was closed");

@@ -9,22 +9,22 @@ import moldau.streams.engine.store.Meaning;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 
-/// An instance of an application, as far as its stores are shown.
+/// The view of an application instance that the HTTP query server needs.
 public interface ShownInstance {
     String applicationId();
 
-    /// Names of all stores that may be asked.
+    /// Returns the names of all queryable stores.
     Set<String> stores();
 
-    /// The partitions of a store that are on this instance.
+    /// Returns the partitions of a store that are on this instance.
     ///
-    /// @param withCopies whether those on standby count
-    /// @throws moldau.streams.errors.InvalidStateStoreException if none is, or there is no such store
+    /// @param withCopies whether to include standby replicas
+    /// @throws moldau.streams.errors.InvalidStateStoreException if there are none, or there is no such store
     List<StateStore> here(String store, boolean withCopies);
 
-    /// As above, but only the partition of a key.
+    /// Returns only the local partition to which a key belongs.
     ///
-    /// @param key its bytes
+    /// @param key the serialized key
     List<StateStore> here(String store, byte[] key, boolean withCopies);
 
     /// The partitions of a store that are assigned to this instance; there may be none.
@@ -32,26 +32,26 @@ public interface ShownInstance {
     /// @throws moldau.streams.errors.InvalidStateStoreException if the shares of all instances may lack a partition
     List<StateStore> share(String store, boolean withCopies);
 
-    /// Whether every instance has all of a store.
+    /// Whether the store is global, so that every instance has all of it.
     boolean isEverywhere(String store);
 
-    /// Instances that run a part of a store, without this one.
+    /// Returns the other instances that have active partitions of a store.
     Set<HostInfo> others(String store);
 
-    /// Who has a key.
+    /// Finds the instance that has the active task for a key.
     ///
-    /// @param key its bytes
-    /// @return this instance's own [#self] if it is here; null if nobody knows
+    /// @param key the serialized key
+    /// @return [#self] if it is this instance; null if the owner is unknown
     HostInfo holder(String store, byte[] key);
 
     HostInfo self();
 
-    /// The topic that has all changes of a store, or only the partition of one key.
+    /// Returns the partitions of a store's changelog, or only the partition of one key.
     ///
-    /// @param key its bytes; null for all
+    /// @param key the serialized key; null for all partitions
     List<TopicPartition> changelog(String store, byte[] key);
 
-    /// How to read a store's changelog, also if no partition of the store is here.
+    /// Returns the codec for a store's changelog records, even if this instance has no partition of the store.
     ///
     /// @param store that has a changelog
     /// @return null if it is a custom store
@@ -65,6 +65,6 @@ public interface ShownInstance {
     /// A new consumer without a group.
     Consumer reader();
 
-    /// Whether answers have only what is committed.
+    /// Returns the isolation level of queries.
     IsolationLevel isolation();
 }

@@ -8,9 +8,9 @@ import moldau.streams.errors.UnknownStateStoreException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 
-/// Answers what is asked of stores. What other instances have is asked of them.
+/// Builds the responses to store queries, and forwards queries for remote partitions to their instances.
 final class StorePages {
-    /// One to an instance that knows the store, and one to who has the key.
+    /// A query is forwarded at most twice: to any instance that has the store, and then to the key's owner.
     private static final int HOPS_MAX = 2;
 
     private final ShownInstance shown;
@@ -32,7 +32,7 @@ final class StorePages {
         });
     }
 
-    /// The partitions of a store that are here; null if they cannot be read.
+    /// Returns a reader of the store's local partitions, or null if they are unavailable.
     private RowReader here(String store, boolean withCopies) {
         return reader(() -> shown.here(store, withCopies));
     }
@@ -47,8 +47,8 @@ final class StorePages {
         }
     }
 
-    /// @param path as it came, for others
-    /// @param hops behind the question: another instance asks for what is here only
+    /// @param path the original request's path, for forwarding
+    /// @param hops how often the query has been forwarded; a forwarded query reads only local partitions
     byte[] all(String store, StoreRequest asked, String path, int hops) {
         RowReader here = share(store, asked.withCopies());
         List<byte[]> more = new ArrayList<>();
@@ -59,7 +59,8 @@ final class StorePages {
                 asked.limit());
     }
 
-    /// What this instance adds to a range; null if nothing. Each partition must come from exactly one instance.
+    /// Returns a reader of the partitions that this instance contributes to a range query, or null if there are none.
+    /// Each partition must come from exactly one instance.
     private RowReader share(String store, boolean withCopies) {
         try {
             List<StateStore> partitions =
@@ -72,11 +73,11 @@ final class StorePages {
         }
     }
 
-    /// What there is of a key: a row, or the list of its windows.
+    /// Answers a query for one key with its row, or with the list of its windows.
     byte[] one(String store, String text, StoreRequest asked, String path, int hops) {
         RowReader here = here(store, asked.withCopies());
         if (here == null) {
-            // Whoever has a part of the store knows what its keys are made of, and who has this one.
+            // Forward to any instance that has a partition of the store. It can serialize the key and find its owner.
             if (hops > 0 || shown.others(store).isEmpty()) throw nowhere(store);
             return checked(peers.ask(shown.others(store).iterator().next(), path, 1));
         }
@@ -88,7 +89,7 @@ final class StorePages {
         if (!isElsewhere || asked.withCopies()) {
             List<StoreRow> rows = here.of(key, asked);
             if (!rows.isEmpty()) return written(store, text, here, rows, asked);
-            // Only the key's own partition can say that there is no such key.
+            // The key may be reported as missing only if its own partition was read.
             RowReader own = reader(() -> shown.here(store, bytes, asked.withCopies()));
             if (own != null) return written(store, text, own, own.of(key, asked), asked);
         }
@@ -107,7 +108,7 @@ final class StorePages {
         throw new PeersRefusal(answer);
     }
 
-    /// Another instance said no; its words go on as they are.
+    /// An error response from another instance, which is passed to the client unchanged.
     static final class PeersRefusal extends RuntimeException {
         private static final long serialVersionUID = 1;
         final transient PeerInstances.Answer answer;

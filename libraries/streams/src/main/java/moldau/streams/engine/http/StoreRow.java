@@ -13,7 +13,7 @@ import moldau.streams.state.VersionedRecord;
 record StoreRow(Object key, Object value, long timestamp) {
     static final long UNKNOWN = -1;
 
-    /// @param element as the store has it: a value, alone or with what belongs to it
+    /// @param element the stored value, which may be wrapped with its timestamp or headers
     static StoreRow of(Object key, Object element) {
         return switch (element) {
             case ValueAndTimestamp<?> it -> new StoreRow(key, it.value(), it.timestamp());

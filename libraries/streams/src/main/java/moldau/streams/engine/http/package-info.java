@@ -1,3 +1,3 @@
-/// Stores over HTTP, as JSON and as streams of changes. [QueryServer] listens, [StorePages] answers,
-/// [PeerInstances] asks other instances. Needs Jetty and Jackson, which programs add themselves.
+/// Interactive queries over HTTP, as JSON and as change streams. [QueryServer] listens, [StorePages] builds the
+/// responses, and [PeerInstances] forwards queries to other instances. Applications must add Jetty and Jackson.
 package moldau.streams.engine.http;

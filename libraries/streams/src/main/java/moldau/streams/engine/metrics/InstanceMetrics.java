@@ -29,7 +29,7 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
     private final RecordingLevel level;
     private final long windowMs;
     private final int windowCount;
-    /// The time by which windows turn, so that nobody has to read a clock to count.
+    /// The cached time by which sample windows roll, so that recording a value does not have to read a clock.
     private volatile long nowMs;
 
     /// @param settings of the application
@@ -40,14 +40,14 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
         this.windowCount = registry.metrics().config().samples();
     }
 
-    /// For tasks on trial, which tell nobody outside.
+    /// Creates metrics without reporters, for the test driver and mocks.
     public static InstanceMetrics unreported(Map<String, ?> settings) {
         Map<String, Object> quiet = new HashMap<>(settings);
         quiet.put(StreamsConfig.METRIC_REPORTER_CLASSES_CONFIG, List.of());
         return new InstanceMetrics("", quiet);
     }
 
-    /// Threads call it each time round their loop, with a clock that never goes back.
+    /// Updates the cached time from a monotonic clock. Threads call this in each iteration of their loop.
     public void tick(long monotonicMs) {
         if (monotonicMs != nowMs) nowMs = monotonicMs;
     }
@@ -73,7 +73,7 @@ public final class InstanceMetrics implements StreamsMetrics, AutoCloseable {
         return level != RecordingLevel.INFO;
     }
 
-    /// @param tags names and values, in turns
+    /// @param tags alternating tag names and values
     public MetricGroup group(String name, String... tags) {
         return registry.group(name, tags);
     }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import moldau.client.engine.metrics.MetricGroup;
 
-/// The least, the mean and the greatest of what was noted in the last few windows of time; NaN if nothing was.
-/// One thread notes. Others may read, and see a value late.
+/// The minimum, mean and maximum of the values recorded in the last few sample windows, or NaN if there are none. One
+/// thread records values. Other threads may read, and can see slightly stale results.
 public final class RecentValues {
     private final InstanceMetrics clock;
     private ValueWindow current = new ValueWindow(Long.MIN_VALUE);
@@ -45,7 +45,7 @@ public final class RecentValues {
         sum += value;
     }
 
-    /// Of all values ever, as is [#sum].
+    /// Returns how many values were ever recorded. Like [#sum], it is not limited to recent windows.
     double count() {
         return count;
     }
@@ -70,7 +70,7 @@ public final class RecentValues {
         return this;
     }
 
-    /// As above, and `NAME-min`.
+    /// Adds the metrics `NAME-min`, `NAME-avg` and `NAME-max`.
     RecentValues showAllIn(MetricGroup group, String name, String what) {
         group.gauge(name + "-min", "The minimum of " + what + ".",
                 () -> recent().mapToDouble(each -> each.least).min().orElse(Double.NaN));

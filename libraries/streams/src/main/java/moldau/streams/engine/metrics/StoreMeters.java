@@ -13,8 +13,8 @@ import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.processor.TaskId;
 import moldau.streams.state.WindowStore;
 
-/// What one store counts. Its operations are timed with `metrics.recording.level=DEBUG`; without, a store calls what
-/// it would call anyway.
+/// The metrics of one store. Its operations are timed only with `metrics.recording.level=DEBUG`, and otherwise have no
+/// overhead.
 public final class StoreMeters implements AutoCloseable {
     /// For stores outside of a task.
     public static final StoreMeters NONE = new StoreMeters(null, null, null, null);
@@ -44,7 +44,7 @@ public final class StoreMeters implements AutoCloseable {
         return isDebug;
     }
 
-    /// For metrics of the store's own, which go when it is closed; empty if nobody would see them.
+    /// Returns a group for store-specific metrics, which is removed on close. Empty if the store has no metrics scope.
     public Optional<MetricGroup> group() {
         return scope == null ? Optional.empty() : Optional.of(group(GROUP, scope + "-state-id", store));
     }
@@ -55,15 +55,15 @@ public final class StoreMeters implements AutoCloseable {
         return group;
     }
 
-    /// Has something freed when the store's metrics are gone. Only for stores that have a [#group].
+    /// Registers a cleanup action to run when the store's metrics are removed. Only for stores that have a [#group].
     public void onClose(Runnable step) {
         closing.add(step);
     }
 
-    /// The store, or with `DEBUG` one that times the calls to it.
+    /// Returns the store itself, or at level `DEBUG` a proxy that times its calls.
     ///
     /// @param kind the interface of the store
-    /// @param recordAgeMs from the time of the record at work to now
+    /// @param recordAgeMs supplies the time since the current record's timestamp
     @SuppressWarnings("unchecked")
     public <S> S timed(Class<? super S> kind, S inner, LongSupplier recordAgeMs) {
         if (!isDebug || scope == null) return inner;
@@ -91,7 +91,7 @@ public final class StoreMeters implements AutoCloseable {
         });
     }
 
-    /// What Kafka calls the operation of a method; null if it does not count it.
+    /// Returns Kafka's metric name for a store method, or null if Kafka has no metric for it.
     private static String operation(String method, boolean isOfWindows) {
         return switch (method) {
             case "put", "get", "delete", "remove", "range" -> method;
@@ -114,7 +114,7 @@ public final class StoreMeters implements AutoCloseable {
         });
     }
 
-    /// Times what the task does to the store: `flush` or `restore`.
+    /// Runs and times a `flush` or `restore` of the store.
     public void time(String operation, Runnable work) {
         RecentValues nanos = nanosByOperation.get(operation);
         long fromNanos = nanos == null ? 0 : System.nanoTime();
@@ -122,7 +122,7 @@ public final class StoreMeters implements AutoCloseable {
         if (nanos != null) nanos.note(System.nanoTime() - fromNanos);
     }
 
-    /// Says that the store has a cache.
+    /// Registers the hit-ratio metrics of the store's cache, at level `DEBUG`.
     public void hasCache(TaskId id) {
         if (!isDebug) return;
         cacheHits = new RecentValues(metrics).showAllIn(
@@ -134,7 +134,7 @@ public final class StoreMeters implements AutoCloseable {
         if (cacheHits != null) cacheHits.note(isHit ? 1 : 0);
     }
 
-    /// Says that the store is the buffer of a suppression.
+    /// Registers the metrics of a suppression buffer, at level `DEBUG`.
     public void isBuffer() {
         if (!isDebug) return;
         MetricGroup group = group(GROUP, "in-memory-suppress-state-id", store);

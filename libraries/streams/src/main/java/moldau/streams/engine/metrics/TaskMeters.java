@@ -9,14 +9,14 @@ import moldau.client.common.header.Headers;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.processor.TaskId;
 
-/// What one task counts, for itself, its nodes and its topics. Made and written by its thread, read by any.
+/// The metrics of one task, its nodes and its topics. The task's thread creates and updates them; any thread may read.
 public final class TaskMeters implements AutoCloseable {
     private static final String OF_TASK = "stream-task-metrics";
 
     private final InstanceMetrics metrics;
     private final List<String> tags;
     private final MetricGroup always;
-    /// Those that are there only while the task runs.
+    /// The metric groups that exist only while the task is running.
     private final List<MetricGroup> running = new ArrayList<>();
     private final Map<String, NodeMeters> nodes = new HashMap<>();
     private final Map<String, TopicMeters> topics = new HashMap<>();
@@ -30,7 +30,7 @@ public final class TaskMeters implements AutoCloseable {
     private long restored;
     private long turnNanos;
 
-    /// Of a node at which records enter or end.
+    /// The metrics of a source node or a terminal node.
     public static final class NodeMeters {
         private final RecentValues ageMs;
         private long processed;
@@ -39,14 +39,14 @@ public final class TaskMeters implements AutoCloseable {
             this.ageMs = ageMs;
         }
 
-        /// @param recordAgeMs from the record's time to now
+        /// @param recordAgeMs the time since the record's timestamp
         public void reached(long recordAgeMs) {
             processed++;
             ageMs.note(recordAgeMs);
         }
     }
 
-    /// Of what a node reads from one topic, or writes to it.
+    /// Counts the records and bytes that a node consumes from one topic or produces to it.
     public static final class TopicMeters {
         private long records;
         private long bytes;
@@ -73,7 +73,7 @@ public final class TaskMeters implements AutoCloseable {
                 .meter("restore", "Records of changelogs that were applied.", () -> restored);
     }
 
-    /// A group with the tags of the task, and these.
+    /// Returns a metric group with the task's tags plus the given ones.
     MetricGroup group(String name, String... more) {
         List<String> all = new ArrayList<>(tags);
         all.addAll(List.of(more));
@@ -107,7 +107,7 @@ public final class TaskMeters implements AutoCloseable {
         topics.clear();
     }
 
-    /// @param isSource else nothing comes after the node
+    /// @param isSource true for a source node, false for a terminal node
     public NodeMeters node(String name, boolean isSource) {
         return nodes.computeIfAbsent(name, _ -> {
             MetricGroup group = whileRunning("stream-processor-node-metrics", "processor-node-id", name);
@@ -150,7 +150,7 @@ public final class TaskMeters implements AutoCloseable {
         dropped++;
     }
 
-    /// @param isEnforced whether an input had no record to compare its time with
+    /// @param isEnforced whether the record was processed although another input partition had no buffered record
     public void processed(long lateMs, boolean isEnforced) {
         processed++;
         if (isEnforced) enforced++;

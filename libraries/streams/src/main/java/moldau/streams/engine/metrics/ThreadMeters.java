@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import moldau.client.engine.metrics.MetricGroup;
 
-/// What one thread counts. Written by the thread, read by any.
+/// The metrics of one stream thread. That thread updates them; any thread may read.
 public final class ThreadMeters implements AutoCloseable {
     private static final double NANOS_A_MS = 1e6;
 
@@ -56,7 +56,8 @@ public final class ThreadMeters implements AutoCloseable {
         return ms;
     }
 
-    /// Shows how many tasks read changelogs. Kafka Streams has a thread for that, by whose name dashboards go.
+    /// Registers the metrics of restoring and standby tasks. They carry the name of Kafka Streams' state updater
+    /// thread, because dashboards expect it.
     public void showFilling(LongSupplier restoring, LongSupplier standby, BooleanSupplier isPaused) {
         filling.gauge("active-restoring-tasks", "Active tasks that are restoring their stores.",
                         () -> isPaused.getAsBoolean() ? 0 : restoring.getAsLong())
@@ -92,7 +93,7 @@ public final class ThreadMeters implements AutoCloseable {
         commitMs.note(nanos / NANOS_A_MS);
     }
 
-    /// Since the thread began.
+    /// The counts since the thread started.
     record Totals(long records, long punctuations, long commits) {}
 
     Totals totals() {

@@ -27,7 +27,7 @@ public final class ThreadSummary {
         if (line != null) LOG.info(line);
     }
 
-    /// Null if none is due.
+    /// Returns the summary line, or null if it is not time to log one.
     String lineIfDue(long nowMs) {
         if (intervalMs < 0 || nowMs - loggedAtMs < intervalMs) return null;
         ThreadMeters.Totals now = meters.totals();

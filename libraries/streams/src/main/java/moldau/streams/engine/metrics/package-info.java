@@ -1,6 +1,5 @@
-/// What an instance, its threads, tasks and stores count, under Kafka's names, groups and tags.
+/// The metrics of an instance and its threads, tasks and stores, with Kafka's names, groups and tags.
 ///
-/// A record costs additions to plain fields; means and rates are worked out when somebody reads. What needs the clock
-/// for each record is there with `metrics.recording.level=DEBUG` only.
-/// Read [moldau.streams.engine.metrics.InstanceMetrics] first.
+/// Recording only adds to plain fields; means and rates are computed on read. Metrics that read the clock for each
+/// record exist only with `metrics.recording.level=DEBUG`. Read [moldau.streams.engine.metrics.InstanceMetrics] first.
 package moldau.streams.engine.metrics;

@@ -19,11 +19,11 @@ import moldau.wire.message.MetadataResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A [ReadProof] in the group `<application.id>-moldau-snapshot-<task>`, which exists for a moment. The application's
-/// own group cannot take it: a changelog may be an input, whose committed offset must not change.
+/// A [ReadProof] that commits its token to the short-lived group `<application.id>-moldau-snapshot-<task>`. The
+/// application's own group cannot be used: a changelog may be an input topic, whose committed offset must not change.
 final class CommittedReadProof implements ReadProof {
     private static final Logger LOG = LoggerFactory.getLogger(CommittedReadProof.class);
-    /// What brokers answer who do not report permissions.
+    /// The value in a Metadata response when the broker does not report authorized operations.
     private static final int UNKNOWN_OPERATIONS = Integer.MIN_VALUE;
 
     private final Admin admin;
@@ -38,8 +38,8 @@ final class CommittedReadProof implements ReadProof {
         return applicationId + "-moldau-snapshot-" + task;
     }
 
-    /// Asks the brokers for this instance's own permissions. That convinces no other instance, but it keeps this one
-    /// from taking out of `moldau.snapshot.dir` what it could not read from the brokers.
+    /// Checks this instance's own Read permission with the brokers. This proves nothing to other instances, but stops
+    /// this one from loading data from `moldau.snapshot.dir` that it could not read from the changelogs.
     ///
     /// @return one of the topics that this instance may not read; null if there is none
     String forbidden(Collection<TopicPartition> changelogs) {
@@ -58,7 +58,7 @@ final class CommittedReadProof implements ReadProof {
     @Override
     public void leave(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException {
         try {
-            // At the ends of the changelogs, the group shows no lag while it exists.
+            // Commit the end offsets, so that the temporary group shows no lag.
             Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
             admin.offsets(changelogs, Admin.LATEST).forEach(
                     (changelog, end) -> offsets.put(changelog, new OffsetAndMetadata(end, token)));

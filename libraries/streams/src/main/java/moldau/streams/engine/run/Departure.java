@@ -3,28 +3,30 @@ package moldau.streams.engine.run;
 import moldau.streams.engine.group.Directions;
 import moldau.streams.engine.store.Times;
 
-/// A thread's way out of an instance that is being closed: it says so to the group, and works on until others have
-/// its tasks, their copies make no more progress, or the time is over.
+/// The state machine of a thread's task handover when its instance closes. The thread announces that it is leaving, and
+/// keeps processing until other instances own its tasks, their state transfer stalls, or the time limit passes.
 final class Departure {
-    /// A group that takes longer to answer waits for a member that is gone.
+    /// The timeout of the handover's first rebalance. One that takes longer is presumably waiting for a dead member.
     private static final long ANSWER_MS = 5_000;
-    /// Members of Kafka Streams do not say when their state is ready, so the leader is asked again and again.
+    /// The interval between rebalances during a handover. They are repeated because Kafka Streams members do not
+    /// announce when their state has caught up.
     private static final long ASK_AGAIN_MS = 3_000;
 
     enum Next {
         WORK,
-        /// Commit, and have the group rebalance.
+        /// Commit, and trigger a rebalance.
         ASK,
-        /// Begin nothing: without an answer of the group it could not be committed.
+        /// Process nothing, because it could not be committed until the rebalance completes.
         REST,
-        /// The tasks are with others.
+        /// Leave the group, because other instances now own the tasks.
         LEAVE,
-        /// Others have begun to take the tasks, and must not wait for this thread when they rebalance next.
+        /// Leave the group although the handover is unfinished, so that the next rebalance does not wait for this
+        /// thread.
         LEAVE_EARLY,
-        /// The group has not answered. The thread has begun a rebalance, which would give it tasks and then wait for
-        /// its session to end.
+        /// Leave the group because the rebalance that this thread triggered has not completed. It would otherwise
+        /// assign tasks to the thread, which would stall until its session expires.
         LEAVE_UNANSWERED,
-        /// Nobody is taking the tasks.
+        /// Shut down without a handover, because no instance is taking the tasks.
         GIVE_UP
     }
 
@@ -34,34 +36,34 @@ final class Departure {
     private long askAtMs;
     private long answerByMs = Long.MAX_VALUE;
     private boolean hasAsked;
-    /// Null until the group has answered.
+    /// The leader's response to the handover request. Null until the first rebalance has completed.
     private Directions.Leave answer;
 
-    /// @param patienceMs how long it goes on without progress
-    /// @param limitMs how long it goes on at most
+    /// @param patienceMs how long the handover may go without progress
+    /// @param limitMs the maximum duration of the handover
     Departure(long nowMs, long patienceMs, long limitMs) {
         this.patienceMs = patienceMs;
         this.latestMs = Times.sum(nowMs, limitMs);
         progressed(nowMs);
     }
 
-    /// Other instances have got further with their copies.
+    /// Extends the deadline, because other instances have made progress copying state.
     void progressed(long nowMs) {
         untilMs = Math.min(latestMs, Times.sum(nowMs, patienceMs));
     }
 
-    /// Whether the group has said that the tasks are on their way to others.
+    /// Whether the leader has confirmed that the tasks are moving to other instances.
     boolean isAwaited() {
         return answer == Directions.Leave.WAIT;
     }
 
-    /// @param leave in an assignment for which the thread had said that it is leaving
+    /// @param leave the leader's response, from a rebalance in which the thread announced that it is leaving
     void answered(Directions.Leave leave, long nowMs) {
         answer = leave;
         askAtMs = nowMs + ASK_AGAIN_MS;
     }
 
-    /// @param isSettled whether the group is through with its last rebalance
+    /// @param isSettled whether the group's last rebalance has completed
     Next next(long nowMs, boolean isSettled) {
         if (answer == Directions.Leave.GO) return Next.LEAVE;
         if (isAwaited() && nowMs >= untilMs) return Next.LEAVE_EARLY;

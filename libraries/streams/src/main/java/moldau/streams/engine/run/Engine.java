@@ -61,12 +61,12 @@ import moldau.streams.state.StoreBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One instance of an application: its threads, and what becomes of it when one of them fails.
+/// The implementation of `KafkaStreams`. It manages one instance's threads and handles their failures.
 public final class Engine {
     private static final Logger LOG = LoggerFactory.getLogger(Engine.class);
 
     private static final ScopedValue<Engine> WORKS_FOR = ScopedValue.newInstance();
-    /// In less time a group does not even answer.
+    /// With a shorter timeout no handover is attempted, because not even one rebalance would complete.
     private static final long HAND_OVER_MS_MIN = 1_000;
 
     private final StreamsConfig config;
@@ -81,16 +81,16 @@ public final class Engine {
     private final NavigableMap<Integer, TaskLoop> threads = new TreeMap<>();
     private final Map<TaskLoop, ThreadState> states = new ConcurrentHashMap<>();
     private final Map<Integer, String> members = new TreeMap<>();
-    /// Members of the group that an earlier process with this state directory was.
+    /// The member ids that the previous process with this state directory used.
     private final Set<String> formerMembers = new TreeSet<>();
-    /// Held while the state of the instance follows those of its threads, so that it ends with the last word.
+    /// Held while the instance's state is derived from its threads' states, so that an older result cannot win.
     private final Object following = new Object();
     private final AtomicBoolean haveCopiesCaughtUp = new AtomicBoolean();
     private final AtomicBoolean isFinishing = new AtomicBoolean();
     private final Watch watch = new Watch();
     private final HelperThreads helpers = new HelperThreads();
     private final Runnable finishing = asOwn(this::finish);
-    /// Held while the program's handler hears of a failure of the whole instance, which it does once.
+    /// Held while an instance-wide failure is passed to the uncaught exception handler, which happens only once.
     private final Object reporting = new Object();
     private boolean hasReported;
     private ProgramHooks hooks;
@@ -104,7 +104,7 @@ public final class Engine {
     private volatile boolean isHandingOver;
     private volatile StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
 
-    /// @param wallMs the time that processors are told
+    /// @param wallMs the wall clock that processors see
     public Engine(StreamsConfig config, Topology topology, KafkaClientSupplier supplier, LongSupplier wallMs) {
         this.config = config;
         this.topology = topology;
@@ -121,7 +121,7 @@ public final class Engine {
                     + " --alter --group {} --add-config streams.num.standby.replicas=N", id);
         }
         StreamsSettings.IGNORED.warnings(settings).forEach(LOG::warn);
-        // A wrong name is to be refused here, not by the first thread.
+        // Instantiate the assignor now, so that a wrong class name fails in the constructor and not in a thread.
         config.instance(StreamsConfig.TASK_ASSIGNOR_CLASS_CONFIG, TaskAssignor.class);
         this.threadCount = plan.subTopologies().isEmpty() ? 0 : settings.get(StreamsSettings.NUM_STREAM_THREADS);
         this.directory = new StateDirectory(Path.of(settings.get(StreamsSettings.STATE_DIR)), id, keepsState(plan),
@@ -181,7 +181,7 @@ public final class Engine {
         }
     }
 
-    /// Returns when the global stores are filled, if there are any, and the threads have been started.
+    /// Restores the global stores, if there are any, and then starts the stream threads.
     public void start() {
         open();
         if (!lifecycle.go(State.REBALANCING)) return;
@@ -228,19 +228,19 @@ public final class Engine {
                 config.defaultInteractiveQueryIsolationLevel());
         served.show(application, queries);
         formerMembers.addAll(directory.formerMembers());
-        // A static member takes the place of the one before without a rebalance.
+        // Static members need no cleanup, because they replace their predecessors without a rebalance.
         if (formerMembers.isEmpty() || application.clients().isStatic()) return;
         helpers.start("former-" + clientId, () -> FormerMembers.replace(application, formerMembers, threadCount));
     }
 
-    /// Nothing can take the place of that thread, so the instance ends whatever the handler says.
+    /// The global thread cannot be replaced, so its failure shuts the instance down whatever the handler returns.
     private void globalsFailed(Throwable why) {
         if (application.failure() == null) ask(clientId + "-GlobalStreamThread", why);
         else fail(application.failure());
         watch.shutDown();
     }
 
-    /// Ends the instance for something that no new stream thread would cure, whatever the handler says.
+    /// Shuts the instance down after a failure that replacing a thread cannot fix, whatever the handler returns.
     private void fail(Throwable why) {
         synchronized (reporting) {
             if (!hasReported) ask(clientId, Refusals.forProgram(why));
@@ -267,7 +267,8 @@ public final class Engine {
         String name = clientId + "-StreamThread-" + number;
         TaskLoop loop = new TaskLoop(application, watch, name, number);
         loop.pause(isPaused);
-        // If the thread cannot be started, nobody is to wait for its end. Its first step waits for this monitor.
+        // The thread is registered only after it has started, so that shutdown never waits for one that failed to
+        // start. This is safe because the thread's first step blocks on this monitor.
         Thread.ofPlatform().name(name).daemon(false)
                 .start(helpers.guarded(() -> ScopedValue.where(WORKS_FOR, this).run(loop)));
         threads.put(number, loop);
@@ -280,13 +281,13 @@ public final class Engine {
         memory.share(threads.values().stream().map(TaskLoop::memory).toList());
     }
 
-    /// Whether the caller is one of the threads whose end it would wait for.
+    /// Whether the caller is one of this instance's own threads, which must not wait for the shutdown.
     private boolean isOwnThread() {
         return WORKS_FOR.isBound() && WORKS_FOR.get() == this
                 || application != null && application.globals().isOwnThread();
     }
 
-    /// Deletes the state of tasks that have gone elsewhere for good.
+    /// Periodically deletes the state of tasks that have been unassigned for `state.cleanup.delay.ms`.
     private void clean() {
         long delayMs = config.settings().get(StreamsSettings.STATE_CLEANUP_DELAY_MS);
         try {
@@ -304,13 +305,13 @@ public final class Engine {
         }
     }
 
-    /// Only then does a task that is not open here belong to another instance. While the cluster is silent or the group
-    /// rebalances, any task may come back.
+    /// Whether all assigned tasks are open. Only then does a task that is not open belong to another instance. While
+    /// the cluster is unreachable or the group rebalances, any task may come back.
     private synchronized boolean hasAllItsTasks() {
         return lifecycle.state() == State.RUNNING && threads.values().stream().allMatch(TaskLoop::hasOpenedItsTasks);
     }
 
-    /// What threads tell.
+    /// Handles the callbacks from the stream threads.
     private final class Watch implements ThreadWatch {
         @Override
         public void changed(TaskLoop thread, ThreadState state) {
@@ -386,8 +387,8 @@ public final class Engine {
         finishIfLast();
     }
 
-    /// Lets go of all that the threads shared, once they are gone. It takes a thread of its own, since the caller
-    /// may be one that is waited for, or one that is not to wait.
+    /// Releases the shared resources once the last stream thread has ended. This runs on a new thread, because the
+    /// caller may be a thread that the cleanup waits for, or one that must not block.
     private synchronized void finishIfLast() {
         if (!threads.isEmpty() || !lifecycle.state().isShuttingDown() || isFinishing.get()) return;
         Thread.ofPlatform().name(clientId + "-CloseThread").daemon(false)
@@ -395,8 +396,8 @@ public final class Engine {
         isFinishing.set(true);
     }
 
-    /// A step for one of the instance's own threads. It is created early, because a thread that runs out of memory
-    /// while it creates the step could not retry it.
+    /// Wraps a step so that it counts as running on one of the instance's own threads. Wrappers are created in advance,
+    /// because a thread that runs out of memory while creating one could not retry.
     private Runnable asOwn(Runnable step) {
         return () -> ScopedValue.where(WORKS_FOR, this).run(step);
     }
@@ -417,9 +418,9 @@ public final class Engine {
         if (!lifecycle.go(State.NOT_RUNNING)) lifecycle.go(State.ERROR);
     }
 
-    /// Ends all threads and waits for them.
+    /// Stops all threads and waits for them.
     ///
-    /// @return false if they take longer, or the caller is one of them; they go on ending
+    /// @return false on timeout, or if the caller is one of these threads; the shutdown continues in both cases
     public boolean close(Duration timeout, GroupMembershipOperation membership) {
         if (lifecycle.go(State.PENDING_SHUTDOWN)) leave(TimeUnit.MILLISECONDS.convert(timeout), membership);
         if (isOwnThread()) return lifecycle.isOver();
@@ -430,7 +431,7 @@ public final class Engine {
         }
     }
 
-    /// Tasks with state go to other instances first, unless the program wants them to wait for this one.
+    /// Starts the shutdown. Stateful tasks are first handed over, unless they should wait for this instance's return.
     private synchronized void leave(long timeoutMs, GroupMembershipOperation membership) {
         long patienceMs = config.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
         long limitMs = timeoutMs / 2;
@@ -445,8 +446,8 @@ public final class Engine {
         else endThreads(leavesGroup);
     }
 
-    /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, without
-    /// tasks to run, or without another instance that would take them, and would only keep the group waiting.
+    /// Decides whether the threads leave the group on close. Staying keeps tasks with their local state across a
+    /// restart. Without local state, active tasks or another instance, staying would only delay the group.
     private synchronized boolean leavesGroup(GroupMembershipOperation membership) {
         return switch (membership) {
             case LEAVE_GROUP -> true;
@@ -458,11 +459,11 @@ public final class Engine {
         };
     }
 
-    /// One thread more.
+    /// Starts another stream thread.
     ///
     /// @return its name; empty if the instance does not run
     public synchronized Optional<String> addThread() {
-        // The cleaner begins with the first threads, when the global stores are filled.
+        // A null cleaner means that start() is still restoring the global stores.
         if (!lifecycle.isAlive() || cleaner == null || application.lastPlan().subTopologies().isEmpty()) {
             return Optional.empty();
         }
@@ -471,9 +472,9 @@ public final class Engine {
         return Optional.of(startThread(number).name());
     }
 
-    /// One thread less, which gives its tasks to the others. Waits until it has gone, unless it is the caller.
+    /// Stops one stream thread, whose tasks move to the others. Waits for it to end, unless it is the caller.
     ///
-    /// @throws TimeoutException if that takes longer; it goes on ending
+    /// @throws TimeoutException if the thread takes longer; it still shuts down
     public Optional<String> removeThread(Duration timeout) {
         String caller = Thread.currentThread().getName();
         TaskLoop chosen;
@@ -504,7 +505,7 @@ public final class Engine {
         for (TaskLoop each : threads.values()) each.pause(isPaused);
     }
 
-    /// What answers questions; only while the instance works.
+    /// Returns the handler of interactive queries. Throws if the instance has not started or has stopped.
     private InstanceQueries queries() {
         State state = lifecycle.state();
         if (state == State.CREATED) {
@@ -516,7 +517,7 @@ public final class Engine {
         return queries;
     }
 
-    /// Others send their questions here for as long as it hands over.
+    /// Whether a handover is in progress, during which other instances still route queries here.
     private boolean stillHasTasks() {
         return isHandingOver && !isFinishing.get();
     }
@@ -537,13 +538,13 @@ public final class Engine {
         return Collections.unmodifiableMap(all);
     }
 
-    /// By store and partition.
+    /// Returns the changelog lag of each local store, by store name and partition.
     public Map<String, Map<Integer, LagInfo>> lags() {
         if (overview == null) return Map.of();
         try {
             return overview.lags(states().keySet());
         } catch (StreamsException failure) {
-            // An instance that is closing gives up its stores and its connections.
+            // A failure is expected during shutdown, when stores and connections are being closed.
             if (lifecycle.isAlive()) throw failure;
             return Map.of();
         }
@@ -579,7 +580,7 @@ public final class Engine {
         return queries().instances(store);
     }
 
-    /// @param choose a partition of a topic with so many
+    /// @param choose picks the key's partition, given a topic and its partition count
     public KeyQueryMetadata holders(String store, ToIntBiFunction<String, Integer> choose) {
         return queries().holders(store, choose);
     }
@@ -592,7 +593,7 @@ public final class Engine {
         }
         List<String> staying = directory.formerMembers();
         directory.wipeAll();
-        // Without its state nothing comes back to the tasks that the group keeps for these members.
+        // The state is gone, so the group should stop reserving tasks for this directory's former members.
         if (lifecycle.state() == State.CREATED) {
             formerMembers.addAll(staying);
         } else if (!staying.isEmpty() && application != null && !application.clients().isStatic()) {

@@ -18,13 +18,13 @@ import moldau.streams.engine.task.StreamTask;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Spares empty window and session stores the expired part of their changelogs, which keep a day more than the stores.
-/// The last records of a changelog say how far its store's time has come.
+/// Lets the restoration of an empty window or session store skip expired records, which changelogs by default retain a
+/// day longer than stores. The store's stream time is derived from the last records of its changelog.
 final class ExpiredWindows {
     private static final Logger LOG = LoggerFactory.getLogger(ExpiredWindows.class);
-    /// A shorter changelog is read in about the time that looking at its end would take.
+    /// A changelog with fewer records is restored in full, because inspecting its tail would take about as long.
     private static final long RECORDS_MIN = 10_000;
-    /// The last offsets may be transaction markers, or late records of old windows.
+    /// How many offsets to inspect. One is not enough, because it may be a transaction marker or a late record.
     private static final long TAIL_OFFSETS = 1_000;
     private static final long PATIENCE_MS = 2_000;
     private static final Duration POLL = Duration.ofMillis(20);
@@ -38,7 +38,7 @@ final class ExpiredWindows {
         this.application = application;
     }
 
-    /// Takes a store that is about to be restored, with the offsets between which its changelog lies.
+    /// Adds a store that is about to be restored as a candidate, given its changelog's start and end offsets.
     void consider(StreamTask task, StreamTask.ChangelogState log, long start, long end) {
         if (log.lastOffset() < 0 && !log.isSource() && end - start > RECORDS_MIN && task.skipsExpired(log.store())) {
             candidates.put(log.changelog(), new Candidate(task, log.store(), end));
@@ -83,7 +83,7 @@ final class ExpiredWindows {
         for (ConsumerRecord<byte[], byte[]> each : records) {
             if (each.key() == null || each.offset() >= candidate.end) continue;
             long time = candidate.task.expect(candidate.store, each.key());
-            // A timestamp that the broker has set says nothing about the window.
+            // A LogAppendTime timestamp is unrelated to the record's window, so it cannot be used to skip records.
             if (each.timestampType() == TimestampType.CREATE_TIME && each.timestamp() >= time) {
                 latest = Math.max(latest, time);
             }

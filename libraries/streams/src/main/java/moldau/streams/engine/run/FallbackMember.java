@@ -8,8 +8,8 @@ import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.GroupMember;
 
-/// A member of a streams group that becomes one of a classic group where the cluster has no such groups, or where other
-/// instances of the application run by the classic protocol. So instances can be exchanged one by one.
+/// A streams group member that falls back to the classic protocol if the cluster does not support streams groups, or if
+/// other instances of the application still use the classic protocol. This allows a rolling upgrade.
 final class FallbackMember implements GroupMember {
     private final Supplier<GroupMember> classic;
     private final Consumer<String> fallen;
@@ -17,7 +17,7 @@ final class FallbackMember implements GroupMember {
     private Supplier<List<String>> topics;
     private Assignor assignor;
 
-    /// @param fallen is told why
+    /// @param fallen called with the reason when the member falls back to the classic protocol
     FallbackMember(StreamsGroupMember first, Supplier<GroupMember> classic, Consumer<String> fallen) {
         this.member = first;
         this.classic = classic;

@@ -5,19 +5,19 @@ import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Gives back the heap that the JVM has begun with for no other reason than the size of the machine. G1 begins with a
-/// 64th of the machine's memory, fills most of that with young objects however few of them live, and shrinks a heap
-/// only after it has looked at all of it. From a small one it grows by what collections cost.
+/// Shrinks an oversized initial heap with one full GC. By default G1 starts with 1/64 of the machine's memory, fills
+/// most of it with young objects however few are live, and shrinks only after marking the whole heap. A small heap
+/// grows again as GC overhead requires.
 final class FirstHeap {
-    /// With so little in use a full collection takes some tens of milliseconds.
+    /// Up to this heap usage, a full GC takes only some tens of milliseconds.
     private static final long USED_BYTES_MAX = 64 << 20;
-    /// A smaller heap has nothing to give back.
+    /// With less free heap than this, shrinking is not worthwhile.
     private static final long SPARE_BYTES_MIN = 128 << 20;
     private static final AtomicBoolean IS_DONE = new AtomicBoolean();
 
     private FirstHeap() {}
 
-    /// Once in a process, and not if the program has said what heap to begin with.
+    /// Shrinks the heap at most once per process, and only if the user has not set an initial heap size.
     static void giveBack() {
         if (IS_DONE.getAndSet(true)) return;
         Runtime heap = Runtime.getRuntime();
@@ -33,7 +33,7 @@ final class FirstHeap {
                     && vm.getVMOption("InitialHeapSize").getOrigin() == VMOption.Origin.ERGONOMIC
                     && vm.getVMOption("InitialRAMPercentage").getOrigin() == VMOption.Origin.DEFAULT;
         } catch (IllegalArgumentException | LinkageError _) {
-            // Another JVM, or one without the module jdk.management.
+            // This JVM is not HotSpot, or lacks the module jdk.management.
             return false;
         }
     }

@@ -3,13 +3,14 @@ package moldau.streams.engine.run;
 import java.util.function.BooleanSupplier;
 import moldau.streams.engine.group.ThreadAssignment;
 
-/// When a thread asks for the next rebalance, while tasks wait to come to its instance until their state has: at the
-/// time that the leader named, or as soon as the state is here.
+/// Decides when a thread triggers a follow-up rebalance while its instance warms up tasks: at the time that the leader
+/// set, or as soon as the standby state has caught up.
 final class FollowUp {
-    /// After it said that its copies are ready and still did not get their tasks, an instance says so again: the
-    /// leader may have found them behind just then. The first time after so long, then after twice that.
+    /// The initial backoff before an instance reports again that its standbys are ready, if it did not get their tasks.
+    /// The leader may have seen them lagging at that moment. The backoff doubles each time.
     private static final long SAY_AGAIN_MS = 1_000;
-    /// A member that has not fetched its assignment when the next rebalance begins never hears what to let go of.
+    /// The minimum delay of a follow-up rebalance. A member that has not received its assignment when the next
+    /// rebalance begins would never learn which tasks to revoke.
     private static final long AT_ONCE_MS = 250;
 
     private long rejoinAtMs = ThreadAssignment.NEVER;
@@ -31,7 +32,7 @@ final class FollowUp {
         hasSaidReady = false;
     }
 
-    /// Says yes once for each assignment, at most.
+    /// Whether to trigger the follow-up rebalance now. Returns true at most once per assignment.
     boolean isDue(long wallMs, BooleanSupplier haveCopiesCaughtUp) {
         if (rejoinAtMs == ThreadAssignment.NEVER || wallMs < notBeforeMs) return false;
         boolean isReady = haveCopiesCaughtUp.getAsBoolean() || wallMs >= sayAgainAtMs;

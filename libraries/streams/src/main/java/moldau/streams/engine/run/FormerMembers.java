@@ -9,7 +9,8 @@ import moldau.client.Unreachable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The members that a process was which has ended without a word to its group. The group would wait for them.
+/// Removes the members of a previous process that ended without leaving the group, so that rebalances do not wait for
+/// their sessions to expire.
 final class FormerMembers {
     private static final Logger LOG = LoggerFactory.getLogger(FormerMembers.class);
     private static final long JOIN_MS = 2_000;
@@ -17,12 +18,12 @@ final class FormerMembers {
 
     private FormerMembers() {}
 
-    /// Takes them out once the threads of this process have joined. Before that, others would be given their tasks, or
-    /// the group would be empty and wait for `group.initial.rebalance.delay.ms`.
+    /// Removes the former members once this process's threads have joined. Removing them earlier would give their tasks
+    /// to other instances, or empty the group and incur `group.initial.rebalance.delay.ms`.
     static void replace(Application application, Collection<String> former, int threads) {
         long untilMs = application.world().clock().nowMs() + JOIN_MS;
         try {
-            // A streams group has no room for the new ones while the former are there.
+            // Do not wait in a streams group, which may reject the new members while the former ones are present.
             while (!application.asksForStreamsGroup() && application.world().clock().nowMs() < untilMs) {
                 List<GroupDescription.Member> all = application.admin().groups().describe(application.id()).members();
                 if (all.stream().noneMatch(each -> former.contains(each.id()))) return;

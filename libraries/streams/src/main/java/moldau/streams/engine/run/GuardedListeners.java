@@ -6,7 +6,7 @@ import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
 
-/// The application's listeners, under the rule of [UserCode].
+/// Wrappers that call the application's listeners through [UserCode], which marks their exceptions as user errors.
 final class GuardedListeners {
     private GuardedListeners() {}
 

@@ -14,15 +14,15 @@ import org.slf4j.LoggerFactory;
 final class HelperThreads {
     private static final Logger LOG = LoggerFactory.getLogger(HelperThreads.class);
     private static final long MEMORY_PAUSE_NANOS = 100_000_000;
-    /// A minute.
+    /// The pauses add up to one minute.
     private static final int MEMORY_PAUSES_MAX = 600;
 
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private volatile Thread watcher;
     private volatile boolean isClosed;
 
-    /// Starts the thread that reports the first failure. It is there beforehand, because no thread can be started while
-    /// memory is short, and the thread that fails may be one that must not wait for the program's handler.
+    /// Starts the thread that reports the first failure. It is started in advance, because no thread can be started
+    /// when memory is exhausted, and the failing thread may be one that must not block in the application's handler.
     void watch(String name, Consumer<Throwable> failed) {
         Thread thread = new Thread(() -> {
             while (failure.get() == null && !isClosed) LockSupport.park(this);
@@ -33,7 +33,7 @@ final class HelperThreads {
         thread.start();
     }
 
-    /// Callable from any thread. It allocates nothing.
+    /// Records a fatal failure without allocating memory. Callable from any thread.
     void fail(Throwable cause) {
         if (failure.compareAndSet(null, cause)) LockSupport.unpark(watcher);
     }
@@ -43,7 +43,8 @@ final class HelperThreads {
         return failure.get();
     }
 
-    /// An exception is only logged: the tasks can go on without any of this work.
+    /// Wraps background work. An `Error` fails the instance; an exception is only logged, because tasks do not depend
+    /// on this work.
     Runnable guarded(Runnable work) {
         return () -> {
             try {
@@ -78,7 +79,7 @@ final class HelperThreads {
         };
     }
 
-    /// Takes a step of ending that must not be lost because another part of the program holds all memory for a while.
+    /// Runs a shutdown step, and retries it after an `OutOfMemoryError`, because the shortage may be temporary.
     ///
     /// @param step must be safe to repeat
     static void whenMemoryAllows(Runnable step) {

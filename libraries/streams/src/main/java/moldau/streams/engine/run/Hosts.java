@@ -6,7 +6,7 @@ import moldau.client.TopicPartition;
 import moldau.streams.engine.group.ThreadAssignment;
 import moldau.streams.state.HostInfo;
 
-/// Which instances of the application work on what, as the group's leader told it last.
+/// The partitions that each instance of the application hosts, according to the last assignment.
 final class Hosts {
     private final HostInfo self;
     private volatile Map<HostInfo, Set<TopicPartition>> active = Map.of();
@@ -28,12 +28,12 @@ final class Hosts {
         standby = assignment.standbyByHost();
     }
 
-    /// Inputs of the tasks that run there.
+    /// Returns the input partitions of each host's active tasks.
     Map<HostInfo, Set<TopicPartition>> active() {
         return active;
     }
 
-    /// Inputs of the tasks whose stores are kept up there.
+    /// Returns the input partitions of each host's standby tasks.
     Map<HostInfo, Set<TopicPartition>> standby() {
         return standby;
     }

@@ -12,16 +12,16 @@ import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 
-/// State on disk that no thread works on: what an earlier process left, and what went elsewhere. The
-/// group hears of it, so that tasks come back to where little has to be read.
+/// Tracks task state on disk that no thread has open, left by an earlier process or by migrated tasks. Its offsets are
+/// reported to the group, so that tasks are assigned where they have little to restore.
 final class IdleState {
     private static final String CHANGELOG = "-changelog";
 
     private final Map<TaskId, Long> offsetSums = new TreeMap<>();
 
-    /// Looks once, before threads open any of it.
+    /// Scans the state directory once, before any thread opens a task.
     ///
-    /// @throws StreamsException if it is of another application: its content would be taken for ours
+    /// @throws StreamsException if the state belongs to another application, and would be mistaken for this one's
     IdleState(StateDirectory directory, TopologyPlan plan) {
         for (TaskId each : directory.tasks()) {
             Map<TopicPartition, Long> offsets = DiskOffsets.of(directory.of(each).toFile());
@@ -52,7 +52,7 @@ final class IdleState {
                 + plan.applicationId() + " from its changelogs.");
     }
 
-    /// By task, how far all its changelogs have been applied.
+    /// Returns each task's sum of changelog offsets.
     synchronized Map<TaskId, Long> offsetSums() {
         return new TreeMap<>(offsetSums);
     }

@@ -37,7 +37,7 @@ import moldau.streams.state.ReadOnlySessionStore;
 import moldau.streams.state.ReadOnlyWindowStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// Answers what is asked of the stores of this instance, and who has the others.
+/// Serves interactive queries on this instance's stores, and metadata about which instances host the others.
 final class InstanceQueries {
     private final Supplier<TopologyPlan> plan;
     private final Hosts hosts;
@@ -46,9 +46,9 @@ final class InstanceQueries {
     private final Supplier<Map<String, Integer>> counts;
     private final IsolationLevel isolation;
 
-    /// @param open what the threads have now
-    /// @param counts partitions by topic
-    /// @param isolation of queries that do not say it
+    /// @param open supplies the threads' current tasks
+    /// @param counts supplies the partition count of each topic
+    /// @param isolation the default isolation level of queries
     InstanceQueries(Supplier<TopologyPlan> plan, Hosts hosts, Supplier<Map<String, StateStore>> globalStores,
             Supplier<List<OpenTask>> open,
             Supplier<Map<String, Integer>> counts, IsolationLevel isolation) {
@@ -92,13 +92,13 @@ final class InstanceQueries {
         }
     }
 
-    /// A view of a store's partitions that are here.
+    /// Returns a view of a store's local partitions.
     ///
-    /// @param isSettled whether the instance runs. Else a store that cannot be read yet is refused at once, for
-    ///     programs wait for it by asking again; in a settled one that would be in vain, and reads say what is wrong
+    /// @param isSettled whether the instance is `RUNNING`. If not, an unavailable store makes this call throw, because
+    ///     applications wait for a store by retrying it. Otherwise retrying would not help, and the view's reads throw
     <T> T store(StoreQueryParameters<T> asked, boolean isSettled) {
         mustBeKnown(asked.storeName());
-        // Looked up with each call, as tasks come and go.
+        // The stores are looked up on each read, because tasks move in rebalances.
         T view = asked.queryableStoreType().create(new StateStoreProvider() {
             @Override
             public <S> List<S> stores(String name, QueryableStoreType<S> type) {
@@ -109,7 +109,8 @@ final class InstanceQueries {
         return isolation == IsolationLevel.READ_COMMITTED ? committed(view, asked.queryableStoreType()) : view;
     }
 
-    /// The view of a type that the program brings is a class of its own, which nothing can stand in for.
+    /// Wraps a view for `READ_COMMITTED`. The view of a custom `QueryableStoreType` has its own class and cannot be
+    /// wrapped.
     @SuppressWarnings("unchecked")
     private <T> T committed(T view, QueryableStoreType<T> type) {
         if (!type.getClass().getPackageName().equals(QueryableStoreType.class.getPackageName())) return view;
@@ -125,18 +126,18 @@ final class InstanceQueries {
         return isolation;
     }
 
-    /// The partitions of a store that are here, of whatever kind it is.
+    /// Returns the local partitions of a store of any type.
     ///
-    /// @param withCopies whether those on standby count
+    /// @param withCopies whether to include standby and restoring tasks
     List<StateStore> partitions(String store, boolean withCopies) {
         mustBeKnown(store);
         StoreQueryParameters<StateStore> asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY);
         return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
     }
 
-    /// As [#partitions], but only the partition of one key.
+    /// Returns only the local partition to which a key belongs.
     ///
-    /// @param choose a partition of a topic with so many
+    /// @param choose picks the key's partition, given the partition count
     List<StateStore> partition(String store, IntUnaryOperator choose, boolean withCopies) {
         int count = count(plan.get().sourceTopicsOf(store));
         if (count == 0) throw new StreamsRebalancingException("The tasks of store " + store + " are not assigned yet");
@@ -173,7 +174,7 @@ final class InstanceQueries {
         return share;
     }
 
-    /// The partitions of the largest topic; 0 if none is known.
+    /// Returns the highest partition count among the topics, or 0 if none is known.
     private int count(Set<String> topics) {
         return topics.stream().mapToInt(each -> counts.get().getOrDefault(each, 0)).max().orElse(0);
     }
@@ -199,7 +200,7 @@ final class InstanceQueries {
         if (global != null && global.isOpen()) return List.of((S) checked(global, type));
         for (OpenTask each : open.get()) {
             if (asked.partition() != null && asked.partition() != each.id().partition()) continue;
-            // Without this partition, its keys would seem to have no values.
+            // Skipping a restoring partition would make its keys appear to be missing.
             if (isRestoring(each, name) && !asked.staleStoresEnabled()) {
                 throw new StreamsRebalancingException("Partition " + each.id().partition() + " of store " + name
                         + " is being restored. Try again, or read stale data with enableStaleStores().");
@@ -217,7 +218,7 @@ final class InstanceQueries {
                 + " instances, or the group is rebalancing. Try again, or query those instances.");
     }
 
-    /// Whether the task is to run here with that store, and does not yet.
+    /// Whether the task is an active task that has this store and is still restoring.
     private boolean isRestoring(OpenTask task, String store) {
         return task.isRestoring() && plan.get().subTopology(task.id().subtopology()).stores().containsKey(store);
     }
@@ -229,7 +230,7 @@ final class InstanceQueries {
                 + store.getClass().getSimpleName());
     }
 
-    /// Asks all partitions that are wanted and here.
+    /// Runs a query on the requested local partitions.
     <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
         return query(request, open.get());
     }
@@ -250,7 +251,7 @@ final class InstanceQueries {
         for (OpenTask each : tasks) {
             StateStore store = each.stores().get(name);
             int partition = each.id().partition();
-            // Left out, the partition would seem to be empty.
+            // Report an unopened partition as a failure. If it were omitted, it would appear to be empty.
             if (store == null && request.isAllPartitions() && isRestoring(each, name)) missing.add(partition);
             if (store == null || !request.isAllPartitions() && !missing.remove(partition)) continue;
             if (request.isRequireActive() && !each.isRunning()) {
@@ -268,8 +269,8 @@ final class InstanceQueries {
         return result;
     }
 
-    /// As [#query], before the instance has first run. Programs for Kafka Streams wait for a start by asking until the
-    /// result lists their partitions. So it lists none until all are open, as it does before the first assignment.
+    /// Runs a query before the instance has first reached `RUNNING`. Kafka Streams applications wait for startup by
+    /// polling until the result lists their partitions, so the result lists none until all are open.
     <R> StateQueryResult<R> queryWhileStarting(StateQueryRequest<R> request) {
         String name = request.getStoreName();
         List<OpenTask> tasks = open.get();
@@ -314,17 +315,17 @@ final class InstanceQueries {
         return names;
     }
 
-    /// Those that have some of a store.
+    /// Returns the instances that host an active or standby partition of a store.
     Collection<StreamsMetadata> instances(String store) {
         Objects.requireNonNull(store, "storeName is null");
         return instances().stream().filter(each ->
                 each.stateStoreNames().contains(store) || each.standbyStateStoreNames().contains(store)).toList();
     }
 
-    /// Who has a partition of a store.
+    /// Finds the active and standby hosts of a key's partition.
     ///
-    /// @param choose a partition of a topic with so many
-    /// @return null if the topology has no such store: frameworks ask every instance in their process
+    /// @param choose picks the key's partition, given a topic and its partition count
+    /// @return null if the topology has no such store, because frameworks try every instance in their process
     KeyQueryMetadata holders(String store, ToIntBiFunction<String, Integer> choose) {
         Objects.requireNonNull(store, "storeName is null");
         Set<HostInfo> known = hosts.active().keySet();

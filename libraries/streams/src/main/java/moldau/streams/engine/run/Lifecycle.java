@@ -13,7 +13,7 @@ import moldau.streams.KafkaStreams.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The states of an instance, one after the other, and who is told of them.
+/// The state machine of an instance, which notifies the application's state listener of each transition.
 final class Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
     /// How long `close()` waits for the listener of the last state. A listener that calls `System.exit` never returns,
@@ -42,9 +42,9 @@ final class Lifecycle {
         this.listener = listener;
     }
 
-    /// Goes there if that is possible from here.
+    /// Transitions to `next` if that is valid from the current state.
     ///
-    /// @return whether it is the state now, and was not before
+    /// @return whether the state changed
     boolean go(State next) {
         State before;
         KafkaStreams.StateListener told;
@@ -76,14 +76,14 @@ final class Lifecycle {
         return state == NOT_RUNNING || state == ERROR;
     }
 
-    /// Whether it works, or is about to.
+    /// Whether the instance is running or rebalancing.
     synchronized boolean isAlive() {
         return state == REBALANCING || state == RUNNING;
     }
 
-    /// Waits until nothing runs any more, and briefly for the listener to hear of it.
+    /// Waits until the shutdown has completed, and then briefly for the state listener to return.
     ///
-    /// @return false if that takes longer
+    /// @return false on timeout
     boolean awaitEnd(long timeoutMs) throws InterruptedException {
         if (!over.await(timeoutMs, TimeUnit.MILLISECONDS)) return false;
         if (!lastListenerReturned.await(Math.min(timeoutMs, LAST_LISTENER_MS), TimeUnit.MILLISECONDS)) {

@@ -9,25 +9,25 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells a closing instance whether other instances are getting on with copying state, by what their [MoveReporter]s
-/// publish. A copy that cannot keep up with its changelog makes no progress, so a handover always ends.
+/// Lets a closing instance check whether other instances are making progress copying state, from the reports of their
+/// [MoveReporter]s. A copy that cannot keep up with its changelog makes no progress, so a handover always ends.
 final class MoveProgress {
     private static final Logger LOG = LoggerFactory.getLogger(MoveProgress.class);
     private static final long ASK_MS = 1_000;
 
     private final Application application;
-    /// The least that each copy had left so far.
+    /// The smallest remaining amount that each state transfer has reported so far.
     private final Map<Copy, Long> least = new HashMap<>();
     private long askAtMs = Long.MIN_VALUE;
 
-    /// A task's snapshot is counted in bytes, and the changelog after it in records.
+    /// Identifies a state transfer. A task's snapshot, measured in bytes, is separate from its changelog, in records.
     private record Copy(TaskId task, boolean isSnapshot) {}
 
     MoveProgress(Application application) {
         this.application = application;
     }
 
-    /// Whether a copy has begun or come further since the last call.
+    /// Whether any state transfer has begun or advanced since the last call.
     boolean hasAdvanced(long nowMs) {
         if (nowMs < askAtMs) return false;
         askAtMs = nowMs + ASK_MS;

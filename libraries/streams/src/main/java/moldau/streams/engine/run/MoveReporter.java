@@ -17,11 +17,11 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lets those who look at the application see how far state is on its way to this instance: see [MoveNote]. It has a
-/// thread while state moves, so that no task waits for it.
+/// Publishes the progress of state transfers to this instance as [MoveNote]s. It uses a background thread during
+/// transfers, so that no task blocks on it.
 final class MoveReporter {
     private static final Logger LOG = LoggerFactory.getLogger(MoveReporter.class);
-    /// A move that takes less leaves no trace.
+    /// The reporting interval. A transfer that finishes sooner is not reported at all.
     private static final long EVERY_MS = 2_000;
 
     private final Admin admin;
@@ -39,7 +39,7 @@ final class MoveReporter {
         this.group = MoveNote.group(applicationId);
     }
 
-    /// @param changelog the task's first
+    /// @param changelog the task's first changelog partition, under which the progress is committed
     synchronized void moving(TaskId task, TopicPartition changelog, Filling filling) {
         if (isOver) return;
         moves.put(task, new Move(changelog, filling));
@@ -68,7 +68,7 @@ final class MoveReporter {
         return false;
     }
 
-    /// @param noted where there are notes of this instance
+    /// @param noted the partitions under which this instance has published progress; updated by this call
     private void note(Set<TopicPartition> noted) {
         Map<TopicPartition, OffsetAndMetadata> notes = new HashMap<>();
         for (TopicPartition each : noted) notes.put(each, new OffsetAndMetadata(0, ""));
@@ -81,7 +81,7 @@ final class MoveReporter {
         if (notes.isEmpty()) return;
         try {
             if (admin.groups().commitOffsets(group, notes).containsValue(Errors.GROUP_AUTHORIZATION_FAILED)) refused();
-            // Another instance that has notes there makes them anew in a moment.
+            // Deleting the group is safe, because other instances publish their progress again shortly.
             else if (noted.isEmpty()) admin.groups().delete(group);
         } catch (Refused failure) {
             if (failure.code() == Errors.GROUP_AUTHORIZATION_FAILED && !noted.isEmpty()) refused();

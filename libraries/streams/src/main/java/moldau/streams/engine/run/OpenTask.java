@@ -8,14 +8,14 @@ import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 
-/// A task as other threads may see it: what it is about, and its stores.
+/// A view of a task's stage and stores that other threads may read.
 ///
-/// @param stores none while it waits to be opened
-/// @param changelogs the partition that restores a store, by store
-/// @param files of those on disk, by store
+/// @param stores empty until the task has been opened
+/// @param changelogs each store's changelog partition
+/// @param files the files of each persistent store
 record OpenTask(TaskId id, HeldTask.Stage stage, TaskMetadata progress, Map<String, StateStore> stores,
         Map<String, TopicPartition> changelogs, Map<String, StoreFiles> files) {
-    /// One that is to run, and has not been opened.
+    /// Returns a placeholder for an active task that has not been opened yet.
     static OpenTask waiting(TaskId id, Set<TopicPartition> inputs) {
         return new OpenTask(id, HeldTask.Stage.RESTORING, new TaskProgress(id, inputs), Map.of(), Map.of(), Map.of());
     }

@@ -30,7 +30,7 @@ final class OpenedStores {
     private final Path task;
     private final SubTopology sub;
     private final String applicationId;
-    /// Null if nothing is noted, as by Kafka Streams.
+    /// The lines of the file. Null if there is no file, as in a directory from Kafka Streams.
     private final List<String> noted;
 
     /// @param task the directory of the task, or that of the global stores
@@ -51,9 +51,9 @@ final class OpenedStores {
         }
     }
 
-    /// Deletes the stores that are of other topics. Must be called before the stores are opened.
+    /// Deletes the stores that were built from a different topic. Must be called before the stores are opened.
     ///
-    /// @return the age of the oldest store. One that comes back has not been used since it was last written
+    /// @return the age of the oldest store. A store that returns to the topology is as old as its last write
     StoreAge check(long nowMs) {
         List<String> unnoted = sub.stores().keySet().stream().filter(this::isLogged)
                 .filter(each -> noted == null || !noted.contains(line(each)))
@@ -62,7 +62,7 @@ final class OpenedStores {
         for (String store : noted == null ? List.<String>of() : unnoted) {
             for (Path each : directories(store)) unusedMs = Math.max(unusedMs, StateDirectory.unwrittenMs(each));
         }
-        // It comes first, because a deletion changes the time of the directory.
+        // Determine the age first, because deleting a store changes the directory's modification time.
         StoreAge age = new StoreAge(task, unusedMs, nowMs);
         for (String store : unnoted) for (Path each : directories(store)) deleteIfOfOtherTopics(store, each);
         return age;
@@ -84,7 +84,7 @@ final class OpenedStores {
         }
     }
 
-    /// @param onDisk the stores that have been opened and have files
+    /// @param onDisk the names of the opened stores that have files
     void note(Set<String> onDisk) {
         List<String> lines = onDisk.stream().filter(this::isLogged).map(this::line).sorted().toList();
         Path file = task.resolve(FILE);
@@ -109,7 +109,7 @@ final class OpenedStores {
         return store + " " + changelog(store);
     }
 
-    /// Where the task has files of a store with this name, whatever kind of store that was.
+    /// Returns the existing directories of a store with this name, for any type of store.
     private List<Path> directories(String store) {
         Path singles = task.resolve("rocksdb");
         return Stream.of(singles.resolve(store), task.resolve(store))

@@ -11,7 +11,7 @@ import moldau.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides how long an instance waits for a cluster that does not answer.
+/// Decides how long an instance keeps retrying while the cluster is unreachable.
 ///
 /// Kafka's clients retry for `default.api.timeout.ms`, and `task.timeout.ms` begins only then. The instance's admin
 /// client fails at once if every broker refuses the connection, so that first period is added here.
@@ -35,7 +35,7 @@ final class Outage {
         return new Outage(application, application.config().settings().get(StreamsSettings.TASK_TIMEOUT_MS));
     }
 
-    /// Notes that the cluster has answered.
+    /// Ends the outage, because a call has succeeded.
     void end() {
         sinceMs = NONE;
     }

@@ -22,7 +22,7 @@ import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.metrics.InstanceMetrics;
 
-/// What an instance tells of its threads and tasks.
+/// Builds an instance's thread metadata, store lags and client-level metrics.
 final class Overview {
     private final String clientId;
     private final Application application;
@@ -43,7 +43,7 @@ final class Overview {
         return all;
     }
 
-    /// The threads that an instance is going to have.
+    /// Returns metadata for the threads of an instance that has not started yet.
     static Set<ThreadMetadata> unstarted(String clientId, int count) {
         Set<ThreadMetadata> all = new HashSet<>();
         for (int number = 1; number <= count; number++) {
@@ -59,7 +59,7 @@ final class Overview {
                 InnerClients.adminId(clientId));
     }
 
-    /// How far the stores that are here have their changelogs, by store and partition.
+    /// Returns the changelog lag of each local store, by store name and partition.
     Map<String, Map<Integer, LagInfo>> lags(Collection<TaskLoop> threads) {
         Set<TopicPartition> changelogs = new HashSet<>();
         Map<TopicPartition, Long> applied = new HashMap<>();

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.streams.processor.TaskId;
 
-/// The tasks that run on an instance, also while they pass from one of its threads to another. That takes two
-/// rebalances, between which no thread has them, and queries would take their partitions for empty.
+/// Tracks an instance's active tasks, including those that are moving between its threads. Such a move takes two
+/// rebalances. In between no thread owns the task, and queries would otherwise treat its partition as empty.
 final class OwnTasks {
-    /// Threads hear of an assignment one after the other, so a task counts until all have heard that it is gone.
+    /// Threads receive their assignments at different times, so a task counts until every thread has seen it leave.
     private final Map<Integer, Set<TaskId>> byThread = new HashMap<>();
 
-    /// @param active of that thread
-    /// @param coming of the whole instance; those that have not run here are still another's
+    /// @param active the thread's active tasks
+    /// @param coming the instance's incoming tasks; those that did not run here before still belong to another instance
     synchronized void assigned(int thread, Set<TaskId> active, Set<TaskId> coming) {
         Set<TaskId> its = all();
         its.retainAll(coming);
@@ -27,7 +27,7 @@ final class OwnTasks {
         byThread.remove(thread);
     }
 
-    /// What the threads show, and as waiting to be opened those that none of them does.
+    /// Returns the threads' tasks, plus a placeholder for each task of this instance that no thread has.
     List<OpenTask> complete(List<OpenTask> shown) {
         Set<TaskId> passing = all();
         for (OpenTask each : shown) passing.remove(each.id());

@@ -5,9 +5,9 @@ import moldau.streams.KafkaClientSupplier;
 import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 
-/// What the program has handed to an instance before its start.
+/// The client supplier, clock and listeners that the application has set before starting an instance.
 ///
-/// @param wallMs the time that processors are told, by which they are punctuated
+/// @param wallMs the wall clock for processors and punctuation
 record ProgramHooks(KafkaClientSupplier supplier, LongSupplier wallMs, StateRestoreListener restoreListener,
         StandbyUpdateListener standbyListener) {
     ProgramHooks withRestoreListener(StateRestoreListener listener) {

@@ -26,7 +26,7 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 import moldau.streams.state.StoreBuilder;
 
-/// Shows the stores of this instance over HTTP, if the program wants it: `moldau.query.port`.
+/// Serves this instance's stores over HTTP if `moldau.query.port` is set.
 final class QueryEndpoint implements ShownInstance, AutoCloseable {
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
 
@@ -41,7 +41,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
         this.endpoint = endpoint;
     }
 
-    /// Takes the port. Without the setting nothing is listened on, and only `application.server` is said.
+    /// Starts the HTTP server. Without `moldau.query.port` it binds nothing, and only advertises `application.server`.
     static QueryEndpoint start(Settings settings) {
         String given = settings.get(StreamsSettings.APPLICATION_SERVER);
         int port = settings.get(StreamsSettings.MOLDAU_QUERY_PORT);
@@ -65,7 +65,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
         }
     }
 
-    /// Where others may ask this instance; empty if nowhere.
+    /// Returns the `host:port` that this instance advertises for queries, or an empty string.
     String endpoint() {
         return endpoint;
     }

@@ -18,7 +18,7 @@ final class Rebuilds {
     /// When each task's stores were found corrupt, within the last period.
     private final Map<TaskId, Deque<Long>> times = new HashMap<>();
 
-    /// @throws ProcessorStateException if it has happened to this task too often
+    /// @throws ProcessorStateException if this task's stores have been corrupt too often within the period
     void note(TaskId task, ProcessorStateException found, long nowMs) {
         Deque<Long> its = times.computeIfAbsent(task, _ -> new ArrayDeque<>());
         its.removeIf(each -> nowMs - each > PERIOD_MS);

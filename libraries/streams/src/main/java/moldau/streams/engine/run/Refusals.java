@@ -26,13 +26,13 @@ import moldau.client.common.errors.UnknownTopicOrPartitionException;
 import moldau.client.consumer.CommitFailedException;
 import moldau.streams.errors.StreamsException;
 
-/// What the failures of clients mean to a thread, whichever of the two kinds of client threw them.
+/// Classifies client exceptions for a stream thread, both from plain clients and from those with Kafka's interfaces.
 final class Refusals {
     private static final List<Class<?>> MIGRATIONS = List.of(CommitFailedException.class,
             IllegalGenerationException.class, UnknownMemberIdException.class, FencedInstanceIdException.class,
             ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
             UnknownProducerIdException.class, InvalidTxnStateException.class, StaleMemberEpochException.class);
-    /// The next record would fare no better, so a handler that goes on would drop them all.
+    /// Errors that would recur for every record, so that a handler that continues would drop them all.
     private static final List<Class<?>> HOPELESS = List.of(AuthenticationException.class,
             AuthorizationException.class, SecurityDisabledException.class, InvalidTopicException.class,
             UnknownServerException.class, SerializationException.class, OffsetMetadataTooLarge.class,
@@ -41,17 +41,17 @@ final class Refusals {
 
     private Refusals() {}
 
-    /// Whether the group or the coordinator of transactions has gone on without the thread.
+    /// Whether the group coordinator or the transaction coordinator has fenced the thread.
     static boolean isMigration(Throwable failure) {
         return MIGRATIONS.stream().anyMatch(each -> isCausedBy(failure, each));
     }
 
-    /// Whether a record's refusal ends the thread, whatever a handler would say.
+    /// Whether a send failure is fatal to the thread, regardless of the exception handler.
     static boolean isHopeless(Throwable failure) {
         return HOPELESS.stream().anyMatch(each -> isCausedBy(failure, each));
     }
 
-    /// Whether both tell of one and the same event, as all records of a transaction do that has failed.
+    /// Whether two exceptions have the same root cause, as all failed sends of one transaction do.
     static boolean haveOneCause(Throwable one, Throwable other) {
         return firstCause(one) == firstCause(other);
     }
@@ -62,7 +62,7 @@ final class Refusals {
         return cause;
     }
 
-    /// Why a record was not written, as handlers know it from Kafka's producer: that waits in vain for a missing topic.
+    /// Converts a send failure to the exception that Kafka's producer would report. A missing topic becomes a timeout.
     static KafkaException forHandler(RuntimeException refusal) {
         KafkaException why = Translation.of(refusal);
         return why instanceof UnknownTopicOrPartitionException ? new TimeoutException(why.getMessage(), why) : why;
@@ -83,7 +83,8 @@ final class Refusals {
         assert !MIGRATIONS.isEmpty();
     }
 
-    /// What the program is told has ended a thread: an error as it is, an exception as one of Streams.
+    /// Prepares a thread's failure for the uncaught exception handler: exceptions are wrapped in a `StreamsException`,
+    /// and an `Error` is passed unchanged.
     static Throwable forProgram(Throwable failure) {
         if (failure instanceof Error || failure instanceof StreamsException) return failure;
         return new StreamsException(failure.getMessage() == null ? failure.toString() : failure.getMessage(),

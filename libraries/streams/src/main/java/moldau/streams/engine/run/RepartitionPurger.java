@@ -15,7 +15,7 @@ import moldau.streams.engine.topology.SubTopology;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes what has been read of the topics between tasks: nobody else reads them.
+/// Deletes the records of repartition topics up to the committed offsets, because no other consumer reads them.
 final class RepartitionPurger {
     private static final Logger LOG = LoggerFactory.getLogger(RepartitionPurger.class);
 
@@ -42,7 +42,7 @@ final class RepartitionPurger {
         });
     }
 
-    /// Deletes what is due, without waiting for it.
+    /// Starts a deletion in the background if the purge interval has passed.
     void purge() {
         long nowMs = application.world().clock().nowMs();
         if (nowMs < nextAtMs || done.isEmpty() || !isUnderWay.compareAndSet(false, true)) return;

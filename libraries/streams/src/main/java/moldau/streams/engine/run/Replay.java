@@ -3,15 +3,15 @@ package moldau.streams.engine.run;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.task.StreamTask;
 
-/// How far one store has been filled from its changelog.
+/// The progress of restoring one store from its changelog.
 final class Replay {
-    /// The end of a store that follows its changelog for good.
+    /// The end offset of a standby store, which follows its changelog indefinitely.
     static final long NEVER = Long.MAX_VALUE;
 
     final HeldTask held;
     final String store;
     final TopicPartition changelog;
-    /// The changelog is an input of the task, read up to what the group has committed.
+    /// Whether the changelog is a source topic of the task, and so is read only up to the committed offset.
     final boolean isSource;
     final boolean isStandby;
     final long begunAt;

@@ -7,7 +7,7 @@ import moldau.base.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Says now and then how far stores are filled, as an application does nothing else meanwhile.
+/// Periodically logs restore progress, because a restoring application otherwise appears idle.
 final class RestoreProgress {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreProgress.class);
     private static final long EVERY_MS = 10_000;

@@ -5,7 +5,7 @@ import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
 
-/// Hears nothing of stores.
+/// The no-op listener that is used when the application sets no restore or standby listener.
 enum SilentListener implements StateRestoreListener, StandbyUpdateListener {
     LISTENER;
 

@@ -14,7 +14,7 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps the snapshots in `moldau.snapshot.dir` fresh for the tasks that run here, until its thread is interrupted.
+/// Periodically writes snapshots of this instance's running tasks to `moldau.snapshot.dir`, until it is interrupted.
 final class SnapshotArchiver implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchiver.class);
     private static final long LOOK_MS = 1_000;
@@ -54,12 +54,14 @@ final class SnapshotArchiver implements Runnable {
         long nowMs = application.world().clock().wallMs();
         try {
             if (!lastAtMs.containsKey(task)) {
-                // Instances that are replaced more often than the interval are to get on all the same.
+                // Count from the newest archived snapshot, so that frequently restarted instances still write
+                // snapshots.
                 List<ArchivedSnapshot> there = archive.of(task);
                 lastAtMs.put(task, there.isEmpty() ? 0 : Math.min(nowMs, there.getFirst().wallMs()));
             }
             if (lastAtMs.get(task) > 0 && nowMs - lastAtMs.get(task) < intervalMs) return;
-            // The state of an instance that is cut off would pass for current, and push the new owner's snapshots out.
+            // A disconnected former owner must not write: its stale snapshots would look current and evict the new
+            // owner's.
             if (exchange.mayHaveLost(task)) return;
             if (archive.add(task, exchange.stores(task), exchange.folder(), nowMs)) {
                 LOG.debug("Task {} wrote a snapshot to {}", task, archive);

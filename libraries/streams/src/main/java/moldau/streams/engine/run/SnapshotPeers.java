@@ -12,12 +12,12 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The other instances that have snapshots, as the brokers describe the group. So it does not matter who leads it.
+/// Finds the other instances that serve snapshots by describing the group, which works with any group leader.
 final class SnapshotPeers {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPeers.class);
-    /// However many call, the brokers are not asked more often.
+    /// The minimum interval between requests to describe the group, across all callers.
     private static final long ASK_MS = 100;
-    /// How long it waits for a rebalance to end.
+    /// How long a lookup waits for a rebalance to complete.
     private static final long REBALANCE_MS = 3_000;
 
     private final Application application;
@@ -37,8 +37,8 @@ final class SnapshotPeers {
         this.application = application;
     }
 
-    /// While the group rebalances, the brokers do not say what members said: then it is who they were last, and one who
-    /// is new waits.
+    /// Whether a certificate fingerprint belongs to a group member. During a rebalance the brokers return no member
+    /// metadata, so the last known members are used, and the check of a new member waits.
     boolean isMember(String certificate) throws InterruptedException {
         long sinceMs = application.world().clock().nowMs();
         while (true) {
@@ -51,7 +51,7 @@ final class SnapshotPeers {
         }
     }
 
-    /// Who runs the task first: that one's state is the latest.
+    /// Returns the peers that have a task's state. The active owner comes first, because its state is the newest.
     List<Peer> holders(TaskId task) throws InterruptedException {
         long sinceMs = application.world().clock().nowMs();
         while (true) {
@@ -73,13 +73,13 @@ final class SnapshotPeers {
         } catch (Unreachable _) {
             return true;
         } catch (Refused | Malformed failure) {
-            // The brokers answer, so the instance would hear of a loss by its heartbeats.
+            // The brokers are reachable, so heartbeats would tell this instance if it had lost the task.
             LOG.debug("The owner of task {} is not known: {}", task, failure.getMessage());
             return false;
         }
     }
 
-    /// Whether it knows the group as it was after this time, or has waited long enough for that.
+    /// Whether the group has been described successfully since this time, or the wait for that has timed out.
     private boolean hasLookedSince(long sinceMs) {
         return isCurrent && askAtMs - ASK_MS >= sinceMs || application.world().clock().nowMs() - sinceMs > REBALANCE_MS;
     }
@@ -92,13 +92,13 @@ final class SnapshotPeers {
                 .filter(each -> each.address != null).toList();
     }
 
-    /// Null if it names none.
+    /// Returns an instance's snapshot address, or null if it advertises no valid one.
     private static InetSocketAddress address(Census.Process process) {
         String said = process.announcement().snapshots();
         int colon = said.lastIndexOf(':');
         if (colon < 0 || !said.substring(colon + 1).matches("\\d{1,5}")) return null;
         int port = Integer.parseInt(said.substring(colon + 1));
-        // Brokers write the address of a client behind a slash.
+        // Brokers report a client's host with a slash before the address, as in "/10.0.0.1".
         String host = colon > 0 ? said.substring(0, colon) : process.host().substring(process.host().indexOf('/') + 1);
         return port > 0xFFFF ? null : InetSocketAddress.createUnresolved(host, port);
     }

@@ -11,8 +11,8 @@ import moldau.client.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Since when the stores of a task have not followed their changelogs, because they were closed or paused. That age is
-/// compared with [TombstoneRetention] before they read on.
+/// Tracks how long a task's stores have not followed their changelogs, because they were closed or paused. That age is
+/// compared with [TombstoneRetention] before restoration resumes.
 ///
 /// Opening and closing a store changes the times of its files. So until the stores have caught up, the time is also in
 /// the name of an empty file, `<task>/moldau-behind-since-<ms>`, where the next owner of the directory finds it.
@@ -24,7 +24,7 @@ final class StoreAge {
     private final Path directory;
     /// The offsets up to which the stores have to read before they count as current.
     private final Map<TopicPartition, Long> ends = new HashMap<>();
-    /// By the wall clock.
+    /// The wall-clock time at which the stores were last up to date, or [#CURRENT].
     private long sinceMs;
     private boolean isChecked;
 
@@ -40,7 +40,7 @@ final class StoreAge {
         else sinceMs = notedMs;
     }
 
-    /// Tells that the stores in a directory have been replaced by a snapshot, whose files are new whatever its age.
+    /// Records the age of a snapshot that has replaced a directory's stores, because its file times do not show it.
     ///
     /// @param sinceMs when the snapshot was up to date, or [#CURRENT]
     static void replaced(Path directory, long sinceMs) {
@@ -67,7 +67,7 @@ final class StoreAge {
         }
     }
 
-    /// Tells that the changelogs are not being read.
+    /// Records that changelog reading is paused, so that the stores start to age.
     void paused(long nowMs) {
         isChecked = false;
         if (sinceMs != CURRENT) return;
@@ -75,7 +75,7 @@ final class StoreAge {
         note(directory, sinceMs);
     }
 
-    /// Whether the stores may read on without another look at their age.
+    /// Whether restoration may continue without checking the stores' age again.
     boolean isChecked() {
         return isChecked;
     }
@@ -85,9 +85,9 @@ final class StoreAge {
         return isChecked ? 0 : Math.max(0, nowMs - sinceMs);
     }
 
-    /// Tells that the changelogs still have all that the stores lack.
+    /// Records that the age check has passed: the changelogs still contain everything that the stores are missing.
     ///
-    /// @param behind the ends of those changelogs of which the stores lack something
+    /// @param behind the end offsets of the changelogs on which the stores lag
     void checked(Map<TopicPartition, Long> behind) {
         isChecked = true;
         ends.clear();
@@ -95,7 +95,7 @@ final class StoreAge {
         if (ends.isEmpty()) caughtUp();
     }
 
-    /// Tells that a store has its changelog up to this position.
+    /// Records that a changelog has been read up to this position.
     void read(TopicPartition changelog, long position) {
         Long end = ends.get(changelog);
         if (end == null || position < end) return;
@@ -103,7 +103,7 @@ final class StoreAge {
         if (ends.isEmpty()) caughtUp();
     }
 
-    /// Tells that the stores are current.
+    /// Records that the stores are up to date.
     void caughtUp() {
         isChecked = true;
         ends.clear();

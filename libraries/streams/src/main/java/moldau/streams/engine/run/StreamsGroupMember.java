@@ -30,15 +30,15 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A thread's consumer in a streams group (KIP-1071): does what [StreamsMembership] says.
+/// Connects a thread's consumer to a streams group (KIP-1071), and does the I/O for [StreamsMembership].
 ///
-/// Heartbeats go on while records are worked on, so the machine is only touched under its lock. Tasks change hands on
-/// the thread, in a poll.
+/// Heartbeats run concurrently with processing, so the state machine is accessed only under its lock. Assignments are
+/// applied on the stream thread, within a poll.
 final class StreamsGroupMember implements GroupMember {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsGroupMember.class);
     private static final int TICK_MS = 50;
-    /// A group may refuse a member because of threads of the process before this one, which are being taken out just
-    /// then. Also how long a status has to last to be worth a line in the log.
+    /// How long a rejected join is retried, because the cause may be members of the previous process that are still
+    /// being removed. It is also how long a group status must persist before it is logged.
     private static final long SETTLE_MS = 3_000;
     private static final long FAREWELL_MS = 3_000;
 
@@ -53,13 +53,13 @@ final class StreamsGroupMember implements GroupMember {
     private final int pollMsMax;
     private final HeartbeatSender<StreamsGroupHeartbeatRequest> sender;
     private long obeyAtMs = Long.MIN_VALUE;
-    // On the loop.
+    // These fields are used on the client's event loop.
     private final Map<Byte, Long> statusSinceMs = new HashMap<>();
     private final Map<Byte, String> logged = new HashMap<>();
     private long refusedSinceMs = -1;
     private boolean hasSaidItWaits;
 
-    /// This cluster or this group does not go by the streams protocol.
+    /// Thrown if the cluster or the existing group does not support the streams protocol.
     static final class NotTaken extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -93,10 +93,10 @@ final class StreamsGroupMember implements GroupMember {
         }
     }
 
-    /// The topology says what is read, and the broker who reads it.
+    /// Ignores both arguments, because the topology defines the topics and the broker assigns the tasks.
     @Override
     public void subscribe(Supplier<List<String>> topics, Assignor unused) {
-        // It joins with the first poll, which may wait for the cluster.
+        // The member joins in the first poll, which is allowed to block on the cluster.
     }
 
     @Override
@@ -207,7 +207,7 @@ final class StreamsGroupMember implements GroupMember {
             var answer = (StreamsGroupHeartbeatResponse) response;
             short error = answer.errorCode();
             if (CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
-            // Under the lock, so that no heartbeat leaves between an error and what is made of it.
+            // Hold the lock, so that no heartbeat is sent before the error has been handled.
             synchronized (membership) {
                 if (!membership.answered(request, answer, links.nowMs())) return;
                 if (error == Errors.NONE) note(membership.statuses(), sentMs, answer.heartbeatIntervalMs());
@@ -243,7 +243,8 @@ final class StreamsGroupMember implements GroupMember {
         }
     }
 
-    /// A missing topic may have been made a moment ago, and be unknown to the coordinator's broker.
+    /// Handles the statuses of a heartbeat response. A missing source topic is fatal only after two heartbeat
+    /// intervals, because a new topic may not be in the coordinator's metadata yet.
     private void note(List<Status> statuses, long sentMs, int intervalMs) {
         refusedSinceMs = -1;
         statusSinceMs.keySet().retainAll(statuses.stream().map(Status::statusCode).toList());
@@ -261,13 +262,13 @@ final class StreamsGroupMember implements GroupMember {
         }
     }
 
-    /// Streams closes a consumer in this way only when its tasks are to go to others at once.
+    /// Leaves the group permanently. Streams unsubscribes only when its tasks should be reassigned immediately.
     @Override
     public void unsubscribe(GroupMembershipOperation how, long deadlineMs) {
         leave(false, deadlineMs);
     }
 
-    /// A static member has to say that it goes, or its successor could not take its place.
+    /// A static member must send a temporary leave, or its successor could not take over the instance id.
     @Override
     public void close() {
         if (instanceId != null) leave(true, links.nowMs() + FAREWELL_MS);

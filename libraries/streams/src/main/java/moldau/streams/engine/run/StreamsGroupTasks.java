@@ -32,8 +32,8 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse.EndpointPartitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Between a thread and its streams group (KIP-1071): tells the broker the topology, and makes of the tasks that it
-/// gives what the leader of a classic group would have told. So the rest of the thread is the same under both.
+/// Adapts a stream thread to a streams group (KIP-1071). It describes the topology to the broker, and converts the
+/// broker's assignments to the classic format, so that the rest of the thread is the same for both protocols.
 final class StreamsGroupTasks {
     private static final Logger LOG = LoggerFactory.getLogger(StreamsGroupTasks.class);
 
@@ -46,7 +46,8 @@ final class StreamsGroupTasks {
         this.member = member;
     }
 
-    /// The consumer of a thread, in a group of the protocol that the application asks for if that can serve it.
+    /// Creates a thread's main consumer. It uses the streams protocol if that is configured and supports the
+    /// application.
     static TaskConsumer consumer(Application application, StreamsMember member, String thread, int number) {
         if (!application.asksForStreamsGroup()) return application.clients().consumer(thread, number);
         String hindrance = application.inputs().pattern() != null ? "it reads topics by a pattern"
@@ -66,7 +67,7 @@ final class StreamsGroupTasks {
         LOG.warn("{} has group.protocol=streams, but falls back to the classic protocol: {}", thread, why);
     }
 
-    /// What the instance says of itself when a thread joins. Blocks.
+    /// Builds the join heartbeat with the topology, process id, endpoint and tags. Blocks to fetch metadata.
     StreamsGroupHeartbeatRequest introduction() {
         application.checkStateIsFound(application.topics().partitions().keySet());
         TopologyPlan plan = application.lastPlan();
@@ -90,14 +91,14 @@ final class StreamsGroupTasks {
                 .withClientTags(pairs(tags));
     }
 
-    /// @param repartitions of the whole topology
+    /// @param repartitions the repartition topics of the whole topology
     private Subtopology described(SubTopology sub, Set<String> repartitions) {
         List<String> sources =
                 sub.sourceTopics().stream().filter(each -> !repartitions.contains(each)).sorted().toList();
         List<String> between = sub.repartitionTopics().keySet().stream().sorted().toList();
         var changelogs = new TreeMap<String, TopicInfo>();
         for (SubTopology.ChangelogTopic each : sub.changelogs().values()) {
-            // One that is an input anyway is named too: the broker gives standby copies only to tasks with changelogs.
+            // Source topics that serve as changelogs are listed too, because only tasks with changelogs get standbys.
             changelogs.put(each.name(), topic(new TaskLayout.Made(
                     each.name(), 0, each.kind().settings(application.windowRetentionMs()), each.given())));
         }
@@ -132,10 +133,10 @@ final class StreamsGroupTasks {
         return member.offsetSums();
     }
 
-    /// Has the thread take the tasks that it is to have. Blocks.
+    /// Applies an assignment to the thread. Blocks.
     ///
-    /// @param done runs when it has them and no others
-    /// @return false if the broker that was asked does not know of their partitions yet
+    /// @param done runs when the thread owns exactly the assigned tasks
+    /// @return false if the metadata does not contain the tasks' partitions yet
     boolean obey(Orders orders, HeldPartitions held, Runnable done) {
         if (orders.isToEnd()) {
             member.told(ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.SHUT_DOWN), Map.of(),
@@ -156,7 +157,7 @@ final class StreamsGroupTasks {
                 byHost(orders, EndpointPartitions::standbyPartitions), ThreadAssignment.NONE, ThreadAssignment.NEVER),
                 active, new TopicWatch(application, counts));
         if (isSame) {
-            // What has changed for other threads is no rebalance of this one.
+            // This thread's tasks are unchanged, so only update the metadata and skip the rebalance callbacks.
             application.hosts().learn(member.assignment());
             application.learnCounts();
             done.run();
@@ -168,7 +169,7 @@ final class StreamsGroupTasks {
         return true;
     }
 
-    /// @param counts gets the partitions of the topics that they read, 0 for one that is not known
+    /// @param counts receives the partition count of each of the tasks' input topics, or 0 for an unknown topic
     private Map<TaskId, Set<TopicPartition>> inputs(
             Set<TaskId> tasks, Map<String, Integer> known, Map<String, Integer> counts) {
         var inputs = new TreeMap<TaskId, Set<TopicPartition>>();

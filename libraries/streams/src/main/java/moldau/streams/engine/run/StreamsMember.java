@@ -20,18 +20,18 @@ import moldau.streams.errors.MissingSourceTopicException;
 import moldau.streams.errors.TaskAssignmentException;
 import moldau.streams.processor.TaskId;
 
-/// One thread's part in the application's group: says what the thread has, and hears what it is to do.
+/// A stream thread's assignor in the application's group. It builds the subscription and decodes the assignment.
 final class StreamsMember implements Assignor {
     private final Application application;
     private final GroupLeader leader;
     private final Supplier<Map<TaskId, Long>> offsetSums;
     private final Supplier<Announcement> announce;
-    /// Whether it said so when it joined last.
+    /// Whether the thread's last subscription announced that it is leaving.
     private boolean isLeaving;
     private ThreadAssignment assignment = ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.NONE);
     private final Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
     private byte unique;
-    /// What this thread has assigned as the leader, until it hears of that assignment itself.
+    /// The plan that this thread computed as group leader, kept until it receives its own assignment.
     private Plan led;
     private TopicWatch topics;
     private volatile boolean isAlone;
@@ -56,7 +56,7 @@ final class StreamsMember implements Assignor {
         return true;
     }
 
-    /// Has all instances end, with the next rebalance.
+    /// Requests in the next rebalance that all instances of the application shut down.
     void askForTheEnd() {
         error = ThreadAssignment.SHUT_DOWN;
     }
@@ -69,9 +69,9 @@ final class StreamsMember implements Assignor {
         return offsetSums.get();
     }
 
-    /// In a streams group the broker assigns, and the thread hears of it here.
+    /// Receives an assignment from the broker of a streams group.
     ///
-    /// @param topics watches those of its tasks; may be null
+    /// @param topics watches the tasks' input topics; may be null
     void told(ThreadAssignment assignment, Map<TaskId, Set<TopicPartition>> active, TopicWatch topics) {
         isInStreamsGroup = true;
         this.assignment = assignment;
@@ -80,7 +80,7 @@ final class StreamsMember implements Assignor {
         this.active.putAll(active);
     }
 
-    /// Any thread may ask.
+    /// Whether the thread has received an assignment from a streams group. Callable from any thread.
     boolean isInStreamsGroup() {
         return isInStreamsGroup;
     }
@@ -130,11 +130,11 @@ final class StreamsMember implements Assignor {
         }
     }
 
-    /// Takes from the tasks the partitions that the consumer does not read, whatever the last assignment said. A
-    /// supplied consumer gives up by itself those of topics that it no longer subscribes to, such as deleted ones.
+    /// Removes partitions that the consumer no longer reads from the assigned tasks. A consumer from a client supplier
+    /// revokes on its own the partitions of topics that left its subscription, such as deleted ones.
     void dropInputs(Predicate<TopicPartition> isUnread) {
         active.replaceAll((_, inputs) -> {
-            // A running task still holds the former set.
+            // Copy the set, because a running task still references it.
             Set<TopicPartition> kept = new TreeSet<>(inputs);
             kept.removeIf(isUnread);
             return kept;
@@ -142,7 +142,7 @@ final class StreamsMember implements Assignor {
         active.values().removeIf(Set::isEmpty);
     }
 
-    /// Throws why the leader gave nobody anything. Who leads knows it; others look for themselves.
+    /// Throws the cause of a failed assignment. The leader has the exception; other members repeat its checks.
     void throwRefusal() {
         if (leader.failure() != null) throw leader.failure();
         Map<String, Integer> known = application.topics().partitions();
@@ -155,14 +155,14 @@ final class StreamsMember implements Assignor {
                 + " could not assign the tasks; its log says why.");
     }
 
-    /// Whether the topics have changed since this thread assigned their partitions. It says so once.
+    /// Whether the topics have changed since their partitions were assigned. Returns true only once per assignment.
     boolean haveTopicsChanged() {
         if (topics == null || !topics.hasChanged()) return false;
         topics = null;
         return true;
     }
 
-    /// Whether this thread knows that the group has no other instance. Any thread may ask.
+    /// Whether this thread knows that the group has no other instance. Callable from any thread.
     boolean isAlone() {
         return isAlone;
     }

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.streams.processor.TaskId;
 
-/// Which tasks an instance wants back after a restart: those that it ran, or was about to get, when it ended.
+/// Saves the tasks that an instance runs or is about to receive, so that it can claim them back after a restart.
 final class TaskClaims {
     private final StateDirectory directory;
     private final Map<Integer, Set<TaskId>> byThread = new HashMap<>();
@@ -19,13 +19,13 @@ final class TaskClaims {
         this.noted = had;
     }
 
-    /// Those of the process before, until the group has given it all that it is going to.
+    /// Returns the previous process's tasks. The set is cleared once an assignment has no more incoming tasks.
     synchronized Set<TaskId> had() {
         return had;
     }
 
-    /// @param active of that thread
-    /// @param coming of the whole instance
+    /// @param active the thread's active tasks
+    /// @param coming the tasks that are moving to this instance
     synchronized void assigned(int thread, Set<TaskId> active, Set<TaskId> coming) {
         if (coming.isEmpty()) had = Set.of();
         byThread.put(thread, Set.copyOf(active));

@@ -10,7 +10,7 @@ import moldau.client.TopicPartition;
 import moldau.streams.TaskMetadata;
 import moldau.streams.processor.TaskId;
 
-/// How far a task is. Its thread writes it; whoever holds it sees the task go on.
+/// A live view of a task's offsets. The task's thread updates it, and any thread may read it.
 final class TaskProgress implements TaskMetadata {
     private static final long NONE = -1;
 

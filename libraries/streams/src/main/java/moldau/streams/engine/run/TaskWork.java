@@ -18,21 +18,20 @@ import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 
-/// What a thread does with the tasks that it has, and when each is due: reads their input, fills their stores, has
-/// them process what came, commits.
+/// Schedules and performs a thread's work on its tasks: polling, restoring, processing and committing.
 final class TaskWork {
-    /// How long changelogs are read at a time while tasks run, too.
+    /// A short poll timeout, used so that restoration does not block running tasks for long.
     static final Duration BESIDE = Duration.ofMillis(20);
-    /// How long running tasks wait for one that stands still and has little left to read, and that one for a fetch.
+    /// How long running tasks yield to an active task that is almost restored, and the poll timeout during that time.
     private static final long TAIL_MS = 500;
     private static final Duration TAIL_WAIT = Duration.ofMillis(50);
-    /// Between words on how far stores are that tasks wait for; what takes less is not worth one.
+    /// The interval between reports of active tasks' restore progress. A shorter restoration is not reported.
     private static final long TELL_FILLING_MS = 3_000;
     private static final long TELL_MOVES_MS = 500;
     private static final long IDLE_SEND_MS = 5;
-    /// That came at once, so that more are likely to wait.
+    /// A poll that returns this many records suggests that more input is waiting.
     private static final int MANY_RECORDS = 500;
-    /// Without transactions changes need not wait for a commit, and are written when they take so much.
+    /// Without transactions, pending store changes are written when they reach this size, even before a commit.
     private static final long PERSIST_BYTES = 8 << 20;
 
     private final Application application;
@@ -76,18 +75,18 @@ final class TaskWork {
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
     }
 
-    /// Polls, and queues what came with the tasks that read it.
+    /// Polls the main consumer, and adds the records to their tasks' queues.
     void receive(Duration timeout) {
         long fromNanos = clock.nowNanos();
         List<PolledRecords> came = consumer.poll(sendInTime(timeout));
         long pollNanos = clock.nowNanos() - fromNanos;
         application.metrics().tick(clock.nowMs());
         cameCount = 0;
-        // The consumer has moved past all that came, so a failure of one task must not cost the others their records.
+        // The consumer's position is past all polled records, so if one task fails, the others must still get theirs.
         Cleanup adding = new Cleanup();
         for (PolledRecords each : came) {
             HeldTask reader = tasks.reader(each.partition());
-            // The task was dropped. It reads these records again when it is back.
+            // The task has been closed. It fetches these records again when it is reopened.
             if (reader == null) {
                 consumer.pause(List.of(each.partition()));
                 continue;
@@ -100,10 +99,10 @@ final class TaskWork {
         adding.rethrow();
     }
 
-    /// A thread that keeps up with its input has few results at a time, so they need not wait for others to go with
-    /// them. Small requests are dear, so not more often than each few milliseconds.
+    /// Sends lingering output early if the thread keeps up with its input, because batches would not fill anyway. Small
+    /// requests are expensive, so this happens at most every few milliseconds.
     ///
-    /// @return how long to wait for records
+    /// @return the timeout for the next poll
     private Duration sendInTime(Duration timeout) {
         if (!sendsWhenIdle || !sender.isHolding()) return timeout;
         long nowMs = clock.nowMs();
@@ -117,7 +116,7 @@ final class TaskWork {
         return timeout.toMillis() < waitMs ? timeout : Duration.ofMillis(waitMs);
     }
 
-    /// How long to wait for records: until something else is due.
+    /// Returns the poll timeout: the time until the next punctuation, commit or other pending work.
     Duration patience(boolean isPaused) {
         long waitMs = settings.get(StreamsSettings.POLL_MS);
         if (isPaused || isFull()) return Duration.ofMillis(waitMs);
@@ -163,8 +162,8 @@ final class TaskWork {
         }
     }
 
-    /// Running tasks have turns of `poll.ms`, and state that tasks wait for, to run or to move, gets as much: one fetch
-    /// for each turn would be a few megabytes a second.
+    /// Keeps restoring for up to `poll.ms`, the same time slice that running tasks get. With only one fetch per loop
+    /// iteration, restoration would reach only a few megabytes per second.
     private void readOn(Set<TaskId> coming, long sinceMs) {
         boolean hasMore = true;
         while (hasMore) {
@@ -177,7 +176,7 @@ final class TaskWork {
         }
     }
 
-    /// Gives the tasks turns, until none has anything left to do or it is time to poll.
+    /// Processes the running tasks round-robin, until all are out of records or it is time to poll or commit.
     void process() {
         if (isFull()) return;
         long untilMs = clock.nowMs() + settings.get(StreamsSettings.POLL_MS);
@@ -208,7 +207,7 @@ final class TaskWork {
     /// @return whether the task has more to do
     private boolean process(HeldTask held) {
         StreamTask task = held.task;
-        // A task with several inputs waits for those that have more to come.
+        // A task with several inputs must know which of them lag, so that it can wait for their records.
         if (task.inputs().size() > 1) {
             for (TopicPartition each : task.inputs()) task.caughtUp(each, consumer.lag(each) == 0);
         }
@@ -232,7 +231,7 @@ final class TaskWork {
         return held.isBusy;
     }
 
-    /// @return the nanoseconds that it took
+    /// Runs the task's pending punctuators, and returns the elapsed nanoseconds.
     private long punctuate(StreamTask task, long nowMs) {
         long fromNanos = clock.nowNanos();
         boolean isCalled = task.punctuate(nowMs);
@@ -244,7 +243,7 @@ final class TaskWork {
         return nanos;
     }
 
-    /// Has the consumer wait with partitions of which many records are here already.
+    /// Pauses the input partitions that have too many buffered records, and resumes the others.
     void regulate() {
         int most = settings.get(StreamsSettings.BUFFERED_RECORDS_PER_PARTITION);
         long bufferedBytes = 0;
@@ -270,7 +269,7 @@ final class TaskWork {
         purger.purge();
     }
 
-    /// Closes the processors of the running tasks that do not stay.
+    /// Closes the processors of running tasks that are revoked or whose input partitions change.
     ///
     /// @return whether they wrote anything as they closed, which needs one more commit
     boolean closeProcessors(Map<TaskId, Set<TopicPartition>> staying) {
@@ -283,7 +282,7 @@ final class TaskWork {
         return sender.sentCount() > atFirst;
     }
 
-    /// @return false if the group takes no commits just now
+    /// @return false if a rebalance currently prevents the commit
     boolean commit(Set<TopicPartition> deleted) {
         long fromNanos = clock.nowNanos();
         Map<TopicPartition, OffsetAndMetadata> done = committer.commit(tasks.all(), deleted);

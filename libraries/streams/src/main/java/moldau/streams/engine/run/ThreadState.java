@@ -1,6 +1,6 @@
 package moldau.streams.engine.run;
 
-/// What a thread is about, in the words of its metadata.
+/// The state of a stream thread, as `ThreadMetadata` reports it.
 enum ThreadState {
     CREATED,
     STARTING,

@@ -2,28 +2,28 @@ package moldau.streams.engine.run;
 
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
-/// Who started the threads, and hears of them. Called from the threads.
+/// The callbacks through which stream threads report to their instance. They are called on the stream threads.
 interface ThreadWatch {
     void changed(TaskLoop thread, ThreadState state);
 
-    /// What the thread has said last; callable from any thread.
+    /// Returns the state that the thread last reported. Callable from any thread.
     ThreadState stateOf(TaskLoop thread);
 
     /// @param memberId of the thread in the application's group; null once it has left
     void isMember(TaskLoop thread, String memberId);
 
-    /// The thread's standby tasks have come up to date.
+    /// Reports that the thread's standby tasks have caught up.
     void copiesCaughtUp();
 
-    /// Whether that has happened on some thread of the instance since this was asked last.
+    /// Whether any thread's standby tasks have caught up since the last call.
     boolean haveCopiesCaughtUp();
 
-    /// @return what the program wants to happen now
+    /// Reports a thread's failure, and returns the response of the uncaught exception handler.
     StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why);
 
-    /// @param isReplaced whether another is to take its place
+    /// @param isReplaced whether a new thread should replace the one that ended
     void ended(TaskLoop thread, boolean isReplaced);
 
-    /// The whole instance is to end, in error.
+    /// Shuts the whole instance down into the `ERROR` state.
     void shutDown();
 }

@@ -18,7 +18,7 @@ final class TombstoneRetention {
 
     private final Admin admin;
     private final List<String> topics;
-    /// Null until it is needed.
+    /// The configurations of the topics, which are fetched on first use.
     private Map<String, List<DescribeConfigsResponse.Config>> configs;
 
     TombstoneRetention(Admin admin, Collection<TopicPartition> changelogs) {

@@ -6,8 +6,8 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Looks, for the leader of the group, whether the topics are still as they were when it assigned their partitions.
-/// No fetch tells that a topic has grown, and one that is deleted only falls silent.
+/// Polls metadata to detect that topics were deleted or gained partitions since their partitions were assigned. Fetches
+/// reveal neither: a deleted topic just stops returning records.
 final class TopicWatch {
     private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
     private static final long EVERY_MS = 3_000;
@@ -18,14 +18,14 @@ final class TopicWatch {
     private volatile boolean hasChanged;
     private long askAtMs;
 
-    /// @param assigned partitions by topic
+    /// @param assigned each topic's partition count at the time of the assignment
     TopicWatch(Application application, Map<String, Integer> assigned) {
         this.application = application;
         this.assigned = Map.copyOf(assigned);
         this.askAtMs = application.world().clock().nowMs() + EVERY_MS;
     }
 
-    /// Whether a change has been seen. It asks now and then, and never waits for the answer.
+    /// Whether a change has been detected. Periodically starts a metadata request in the background, and never blocks.
     boolean hasChanged() {
         long nowMs = application.world().clock().nowMs();
         if (nowMs >= askAtMs && !isAsking && !assigned.isEmpty()) {

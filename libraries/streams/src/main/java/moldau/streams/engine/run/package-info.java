@@ -1,6 +1,5 @@
-/// An application at work: threads, its consumer group, internal topics, changelogs, the state
-/// directory.
+/// The runtime of an application: its threads, consumer group, internal topics, changelogs and state directory.
 ///
-/// Read [moldau.streams.engine.run.TaskLoop], which is one thread from its start to its end; what it asks
-/// of the cluster's groups is in [moldau.streams.engine.group].
+/// Read [moldau.streams.engine.run.TaskLoop], the main loop of a stream thread, first. The group protocols and task
+/// assignment are in [moldau.streams.engine.group].
 package moldau.streams.engine.run;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/// The list of one snapshot in a [SnapshotArchive].
+/// The manifest of one snapshot in a [SnapshotArchive].
 ///
 /// ```
 /// i32 MAGIC, i64 wallMs, i32 length, the offer, the hash of each of its files as text, i32 CRC-32C of all before

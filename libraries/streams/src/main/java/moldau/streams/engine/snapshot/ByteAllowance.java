@@ -2,9 +2,9 @@ package moldau.streams.engine.snapshot;
 
 import moldau.base.Allowance;
 
-/// Spaces out what all connections of an instance send. What was not used is not saved up, but for a moment's worth.
+/// Limits the rate at which all of an instance's connections send. Unused allowance accumulates only briefly.
 final class ByteAllowance {
-    /// A thread sleeps longer than it asks to, and may make up for that.
+    /// The burst allowance, which lets a thread catch up after it has slept longer than requested.
     private static final double SLACK_SECONDS = 0.02;
 
     private final long perSecond;
@@ -16,13 +16,13 @@ final class ByteAllowance {
         this.allowance = Allowance.empty(Math.max(0, perSecond), SLACK_SECONDS, nowNanos);
     }
 
-    /// So that a slow line is never silent for long.
+    /// Returns the chunk size. It shrinks with the rate limit, so that a throttled connection is never idle for long.
     int pieceBytes() {
         int most = SnapshotConnection.PIECE_BYTES;
         return perSecond < 0 ? most : Math.clamp(perSecond / 10, 1, most);
     }
 
-    /// @return how long to wait before these bytes go
+    /// @return the nanoseconds to wait before sending these bytes
     synchronized long take(int bytes, long nowNanos) {
         if (perSecond < 0) return 0;
         allowance.take(bytes, nowNanos);

@@ -5,15 +5,15 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.util.zip.CRC32C;
 
-/// The checksum of what one side has of a file already, by which both agree on where to go on.
+/// Checksums the already transferred prefix of a file, so that sender and receiver can agree on where to resume.
 final class FileSums {
     private static final int SILENCE_MS = 60_000;
-    /// Of the slowest disk that is waited for.
+    /// The read rate of the slowest disk that timeouts allow for.
     private static final long BYTES_PER_MS = 10_000;
 
     private FileSums() {}
 
-    /// Reads the first bytes of a file, and leaves it there.
+    /// Returns the checksum of a file's first bytes, and leaves the file positioned after them.
     static CRC32C of(RandomAccessFile file, long bytes, byte[] buffer) throws IOException {
         CRC32C sum = new CRC32C();
         file.seek(0);
@@ -26,7 +26,7 @@ final class FileSums {
         return sum;
     }
 
-    /// How long the other side may say nothing, if it may be reading so much.
+    /// Returns the socket timeout for a peer that may have to read this many bytes from disk before it responds.
     static int silenceMs(long bytes) {
         return (int) Math.min(Integer.MAX_VALUE, SILENCE_MS + bytes / BYTES_PER_MS);
     }

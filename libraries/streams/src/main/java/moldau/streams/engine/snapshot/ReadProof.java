@@ -6,11 +6,13 @@ import java.util.UUID;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 
-/// Lets the brokers decide whether one instance may have the stores of another. They take an offset commit for a
-/// topic only from a user who may read that topic. So the caller commits a token for each changelog, and the instance
-/// that has the stores looks whether the token is there.
+/// Lets the brokers authorize one instance to copy another's stores. Brokers accept an offset commit only from a user
+/// who may read the topic. So the requesting instance commits a token for each changelog, and the serving instance
+/// checks that the token is there.
 public interface ReadProof {
-    /// @throws Denied if the brokers do not let this instance do that
+    /// Commits the token for each changelog.
+    ///
+    /// @throws Denied if this instance is not authorized
     void leave(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException;
 
     boolean isThere(TaskId task, Collection<TopicPartition> changelogs, String token) throws IOException;
@@ -18,15 +20,15 @@ public interface ReadProof {
     /// Removes the token, if this instance is allowed to.
     void remove(TaskId task);
 
-    /// A token is valid for one connection. It names the caller, so that a third member cannot have it left by
-    /// passing the challenge on to somebody who has the permission.
+    /// Builds a token that is valid for one connection. It names the requester, so that an unauthorized member cannot
+    /// relay the challenge to an authorized one and have that member commit the token.
     ///
-    /// @param caller the fingerprint of its [MemberCertificate]
+    /// @param caller the fingerprint of the requester's [MemberCertificate]
     static String token(UUID challenge, String caller) {
         return challenge + " " + caller;
     }
 
-    /// It is of no use to try again.
+    /// An authorization failure, which retrying does not fix.
     final class Denied extends IOException {
         private static final long serialVersionUID = 1;
 

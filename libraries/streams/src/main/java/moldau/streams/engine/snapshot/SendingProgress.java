@@ -3,8 +3,8 @@ package moldau.streams.engine.snapshot;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.Pace;
 
-/// How far one snapshot has been sent, and so whether an instance that is closing should wait for the rest. The
-/// receiver's task may stand still meanwhile, so a snapshot that would not arrive in time is best given up at once.
+/// Tracks an outgoing snapshot transfer, to decide whether a closing instance should wait for it. The receiver's task
+/// may be blocked meanwhile, so a transfer that cannot finish in time is abandoned immediately.
 final class SendingProgress {
     private final Pace pace = new Pace();
     private long leftBytes;

@@ -44,26 +44,26 @@ public final class SnapshotArchive {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchive.class);
     private static final String LIST = ".snapshot";
     private static final Pattern LIST_NAME = Pattern.compile("\\d{1,18}" + Pattern.quote(LIST));
-    /// The one before the latest may be being read.
+    /// Two snapshots are kept, because another instance may still be reading the previous one.
     private static final int KEPT = 2;
     private static final Set<PosixFilePermission> OF_OTHERS = PosixFilePermissions.fromString("------rwx");
 
     private final Path path;
     private final ByteAllowance allowance;
-    /// Of the files of each task's last snapshot, so that large ones are not read again and again. Only the one thread
-    /// that writes uses it.
+    /// Caches the file hashes of each task's last snapshot, so that large files are not read again. Only the archiver
+    /// thread uses it.
     private final Map<TaskId, Map<Version, String>> hashes = new HashMap<>();
     private boolean hasWarnedOfPermissions;
 
-    /// Hears of the bytes that are through, piece by piece, and may end the copy by throwing.
+    /// Is called after each copied chunk, and can abort the copy by throwing.
     public interface Progress {
         void came(int bytes) throws IOException;
     }
 
-    /// Tells a file from another one, and from what it was before.
+    /// Identifies one version of one file, as the key of the hash cache.
     private record Version(Path name, Object identity, long bytes, FileTime changed) {}
 
-    /// @param bytesPerSecond of what it writes; negative for no limit
+    /// @param bytesPerSecond the rate limit for writing snapshots; negative for no limit
     public SnapshotArchive(Path path, long bytesPerSecond) {
         this.path = path;
         this.allowance = new ByteAllowance(bytesPerSecond, System.nanoTime());
@@ -74,7 +74,7 @@ public final class SnapshotArchive {
         return path.toString();
     }
 
-    /// The latest first. Those whose lists cannot be read are left out.
+    /// Returns a task's snapshots, newest first. Snapshots with unreadable manifests are skipped.
     public List<ArchivedSnapshot> of(TaskId task) throws IOException {
         List<ArchivedSnapshot> all = new ArrayList<>();
         for (Path each : lists(task)) {
@@ -132,13 +132,13 @@ public final class SnapshotArchive {
             List<String> files = addFiles(task, offer, made, home, stores, written);
             byte[] list = new ArchivedSnapshot(wallMs, offer, files).write();
             long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
-            // A list must not outlast a power cut without the names of its files.
+            // Sync the directory first, so that a manifest cannot survive a power failure without its files.
             Trees.forceNames(home);
             hideFromOthers(Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW,
                     StandardOpenOption.SYNC));
         } catch (IOException | RuntimeException failure) {
-            // Only a snapshot that succeeds deletes older files, so those of failed ones would keep a full directory
-            // full. After a shutdown they stay, because the task's next owner continues with them.
+            // Delete this attempt's files. Only a successful snapshot prunes, so they would keep a full disk full.
+            // After a shutdown they stay, because the task's next owner reuses them.
             if (!Thread.currentThread().isInterrupted()) for (Path each : written) Files.deleteIfExists(each);
             throw failure;
         } finally {
@@ -175,10 +175,11 @@ public final class SnapshotArchive {
             Path file = made.resolve(each.path());
             BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
             var version = new Version(made.relativize(file), about.fileKey(), about.size(), about.lastModifiedTime());
-            // Small files are made anew for each snapshot, and may be given the identity of the ones before.
+            // Small files are always hashed. They are recreated for each snapshot, and may reuse an earlier file's
+            // inode.
             boolean isKnown = about.size() > SnapshotConnection.PIECE_BYTES && before.containsKey(version);
             String hash = isKnown ? before.get(version) : copy(file, OutputStream.nullOutputStream(), this::pace);
-            // A corrupt snapshot would push the good ones out.
+            // Verify new files, because a corrupt snapshot would evict the good ones.
             if (!isKnown) SnapshotFolder.verify(file, stores);
             if (!has(home.resolve(hash), each.bytes())) {
                 written.add(home.resolve(hash));
@@ -227,18 +228,18 @@ public final class SnapshotArchive {
         }
         for (Path each : named(task, ArchivedSnapshot.HASH)) {
             if (kept.isEmpty() || wanted.contains(each.getFileName().toString())) continue;
-            // A younger one may be of a snapshot that the task's next owner is writing.
+            // A newer file is kept, because it may belong to a snapshot that the task's next owner is writing.
             if (Files.getLastModifiedTime(each).compareTo(kept.getLast()) <= 0) Files.deleteIfExists(each);
         }
     }
 
-    /// Forgets what it knows of tasks that have gone elsewhere.
+    /// Drops the cached hashes of all tasks except these.
     public void retain(Set<TaskId> tasks) {
         hashes.keySet().retainAll(tasks);
     }
 
-    /// Returns when the directory has the files of the snapshot, each with the right hash, and no others. Whole files
-    /// that are there from before stay.
+    /// Copies a snapshot into a directory, verifies each file's hash and deletes all other files there. Complete files
+    /// from an earlier attempt are reused.
     public void take(TaskId task, ArchivedSnapshot snapshot, Path directory, Progress progress) throws IOException {
         SnapshotFolder.keepOnly(snapshot.offer(), directory);
         List<SnapshotOffer.File> files = snapshot.offer().files();
@@ -253,7 +254,7 @@ public final class SnapshotArchive {
             try (OutputStream out = Files.newOutputStream(to)) {
                 if (copy(from, out, progress).equals(hash)) continue;
             }
-            // Else every later snapshot would count on it, too.
+            // Delete the corrupt file, or every later snapshot would reference it too.
             Files.deleteIfExists(from);
             throw new IOException(from + " is corrupt, and has been deleted");
         }

@@ -45,12 +45,12 @@ final class SnapshotConnection {
         }
     }
 
-    /// @param other the fingerprint of the instance that is to be at the other end
+    /// @param other the expected certificate fingerprint of the peer
     static SnapshotConnection call(Socket socket, MemberCertificate own, String other) throws IOException {
         return new SnapshotConnection(socket, own, other::equals, true);
     }
 
-    /// @param isMember is asked about the caller's fingerprint
+    /// @param isMember tests whether the client's certificate fingerprint belongs to a group member
     static SnapshotConnection answer(Socket socket, MemberCertificate own, Predicate<String> isMember)
             throws IOException {
         return new SnapshotConnection(socket, own, isMember, false);
@@ -98,8 +98,8 @@ final class SnapshotConnection {
         out.flush();
     }
 
-    /// @param left of the file
-    /// @return how many bytes came; at least one
+    /// @param left the remaining bytes of the file
+    /// @return how many bytes were read; at least one
     int receivePiece(byte[] into, long left) throws IOException {
         int count = in.read(into, 0, (int) Math.min(into.length, left));
         if (count < 0) throw new EOFException("the connection has ended in the middle of a file");

@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 
-/// One call to a [SnapshotServer]. What it leaves in its directory when it breaks is not fetched again by the next, of
-/// the same instance or another, as far as that has the same files.
+/// The client side of one snapshot download from a [SnapshotServer]. After an interruption, the next download reuses
+/// the data already in the directory, even from another server if its files are identical.
 public final class SnapshotFetch implements AutoCloseable {
     private static final int CONNECT_MS = 3_000;
 
@@ -28,15 +28,15 @@ public final class SnapshotFetch implements AutoCloseable {
         this.proof = proof;
     }
 
-    /// @param other the fingerprint of the instance at that address
-    /// @param changelogs of the task
+    /// @param other the certificate fingerprint of the instance at that address
+    /// @param changelogs the task's changelog partitions
     public SnapshotOffer ask(InetSocketAddress address, String other, TaskId task,
             Collection<TopicPartition> changelogs) throws IOException {
         socket.connect(address, CONNECT_MS);
         socket.setSoTimeout(FileSums.silenceMs(0));
         line = SnapshotConnection.call(socket, own, other);
         line.sendText(task.toString());
-        // Only a UUID is committed on another member's behalf.
+        // The challenge is read as a UUID, so that the server cannot make this instance commit arbitrary text.
         UUID challenge = new UUID(line.receiveNumber(), line.receiveNumber());
         proof.leave(task, changelogs, ReadProof.token(challenge, own.fingerprint()));
         try {
@@ -49,9 +49,9 @@ public final class SnapshotFetch implements AutoCloseable {
         return SnapshotOffer.read(line.receive());
     }
 
-    /// Returns when the directory has the files of the offer, each with the right checksum, and no others.
+    /// Downloads the offered files into a directory, verifies their checksums and deletes all other files there.
     ///
-    /// @param arrivals hears of the bytes that are here, piece by piece
+    /// @param arrivals called with the size of each chunk that is received or reused
     public void take(SnapshotOffer offer, Path directory, LongConsumer arrivals) throws IOException {
         SnapshotFolder.keepOnly(offer, directory);
         for (SnapshotOffer.File each : offer.files()) take(directory.resolve(each.path()), each.bytes(), arrivals);
@@ -87,7 +87,7 @@ public final class SnapshotFetch implements AutoCloseable {
         }
     }
 
-    /// Callable from any thread: it makes the others throw.
+    /// Closes the socket, which makes a download in progress throw. Callable from any thread.
     @Override
     public void close() throws IOException {
         socket.close();

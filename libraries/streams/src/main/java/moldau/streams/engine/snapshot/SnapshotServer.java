@@ -25,22 +25,22 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives snapshots of the tasks that are open here to other members of the group. On a [SnapshotConnection]:
+/// Serves snapshots of this instance's open tasks to other group members. The protocol on a [SnapshotConnection] is:
 ///
 /// ```
-/// caller    the task
-/// answerer  a challenge of 16 random bytes
-/// caller    an empty message, when it has left its ReadProof
-/// answerer  why it refuses, and hangs up; or an empty message
-/// answerer  a SnapshotOffer; the caller hangs up if it is of no use
+/// client    the task
+/// server    a challenge of 16 random bytes
+/// client    an empty message, once it has committed its ReadProof
+/// server    an empty message, or an error text followed by a disconnect
+/// server    a SnapshotOffer; the client disconnects if it cannot use it
 /// and for each of its files:
-/// caller    how many bytes of it it has from before, their CRC-32C
-/// answerer  from where it sends: there if the sum is right, else 0; the pieces; the CRC-32C of the whole file
+/// client    the length and CRC-32C of the prefix that it already has
+/// server    the start position (0 if that checksum is wrong); the data; the CRC-32C of the whole file
 /// ```
 public final class SnapshotServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotServer.class);
     private static final int CALLS_MAX = 16;
-    /// Within which a caller has to prove that it is a member.
+    /// The time within which a client must prove that it is a group member.
     private static final int GREETING_MS = 10_000;
     private static final int LOOK_MS = 1_000;
     private static final int FINISH_LOOK_MS = 50;
@@ -53,9 +53,9 @@ public final class SnapshotServer implements AutoCloseable {
     private ThreadFactory threads;
     private Thread accepting;
 
-    /// Takes the port.
+    /// Binds the port.
     ///
-    /// @param bytesPerSecond of all that it sends; negative for no limit
+    /// @param bytesPerSecond the rate limit across all connections; negative for no limit
     public SnapshotServer(InetSocketAddress address, MemberCertificate own, ReadProof proof, long bytesPerSecond)
             throws IOException {
         this.own = own;
@@ -75,7 +75,7 @@ public final class SnapshotServer implements AutoCloseable {
         return listener.getLocalPort();
     }
 
-    /// Begins to answer.
+    /// Starts accepting connections.
     public void serve(ThreadFactory threads, SnapshotSource source, SnapshotFolder folder) {
         this.threads = threads;
         accepting = threads.newThread(() -> {
@@ -85,7 +85,7 @@ public final class SnapshotServer implements AutoCloseable {
     }
 
     private void accept(SnapshotSource source, SnapshotFolder folder) {
-        // A write to one who does not read has no time limit of its own.
+        // Deadlines are enforced here, because a socket write to a client that does not read never times out.
         for (Call each : calls) if (System.nanoTime() - each.deadlineNanos > 0) each.hangUp();
         try {
             Socket socket = listener.accept();
@@ -105,10 +105,9 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
-    /// Ends the call that has waited longest for its caller to prove membership, so that idle connections cannot keep
-    /// members out.
+    /// Closes the oldest unauthenticated connection, so that idle connections cannot lock out group members.
     ///
-    /// @return false if all callers are members
+    /// @return false if there is still no free slot, as when all connections are from members
     private boolean makeRoom() {
         long nowNanos = System.nanoTime();
         Call oldest = calls.stream().filter(each -> !each.isOfMember)
@@ -116,7 +115,7 @@ public final class SnapshotServer implements AutoCloseable {
         if (oldest == null) return false;
         oldest.hangUp();
         try {
-            // The call counts until its thread has ended, which bounds the threads.
+            // A connection counts against the limit until its thread has ended, which bounds the number of threads.
             oldest.thread.join(LOOK_MS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -178,7 +177,7 @@ public final class SnapshotServer implements AutoCloseable {
             }
         }
 
-        /// @return the stores of the task, whose changelogs the caller has proved that it may read
+        /// Checks the client's proof that it may read the task's changelogs, and returns the task's stores.
         private List<SnapshotSource.OpenStore> admit(SnapshotConnection line, TaskId task) throws IOException {
             UUID challenge = UUID.randomUUID();
             line.sendNumbers(challenge.getMostSignificantBits(), challenge.getLeastSignificantBits());
@@ -236,11 +235,11 @@ public final class SnapshotServer implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
-    /// Takes no more calls, and waits for the snapshots that are on their way. These have files of their own, so their
-    /// stores may be closed.
+    /// Stops accepting connections, and waits for the transfers in progress. These have their own files, so the stores
+    /// may already be closed.
     ///
-    /// @param limitMs how long it waits at most
-    /// @param patienceMs how long it waits for a snapshot that makes no progress
+    /// @param limitMs the maximum total wait
+    /// @param patienceMs how long to wait for a transfer that makes no progress
     public void finish(long limitMs, long patienceMs) {
         long sinceMs = nowMs();
         try {
@@ -269,7 +268,7 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
-    /// Ends all calls, and waits until they have deleted their snapshots.
+    /// Closes all connections, and waits until their threads have deleted their outgoing snapshots.
     @Override
     public void close() {
         try {

@@ -1,4 +1,4 @@
-/// Copies the files of a task's stores from one instance to another, which is faster than to read their changelogs.
-/// [SnapshotServer] has them, [SnapshotFetch] gets them over a [SnapshotConnection], and [SnapshotFolder] puts them in
-/// place. A [SnapshotArchive] keeps them for when no instance is left.
+/// Copies a task's store files between instances, which is faster than restoring from changelogs. [SnapshotServer]
+/// serves them, [SnapshotFetch] downloads them over a [SnapshotConnection], and [SnapshotFolder] installs them. A
+/// [SnapshotArchive] keeps snapshots for when no running instance has the state.
 package moldau.streams.engine.snapshot;

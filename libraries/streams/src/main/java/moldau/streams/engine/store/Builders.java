@@ -18,7 +18,7 @@ import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
 
-/// Puts the layers of stores together.
+/// Assembles stores from their layers: serdes, then cache and changelog, then the supplied bytes store.
 public final class Builders {
     private Builders() {}
 

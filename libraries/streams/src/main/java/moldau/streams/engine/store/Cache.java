@@ -3,13 +3,14 @@ package moldau.streams.engine.store;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Memory for what stores hold back or remember, shared by the tasks of one thread. When it is full, the store that
-/// has most gives up what it merely remembers. If none can that has about as much as the store that wrote last, that
-/// one lets its changes go on.
+/// The memory budget of the record caches of one thread's stores. When it is exceeded, the largest store evicts clean
+/// entries. If no store that is about as large as the writing store can do so, the writing store flushes its dirty
+/// ones.
 ///
-/// Buffers of `suppress` have no limit here, but under a bound for all memory they take their room from the stores.
+/// Suppression buffers are not limited here, but under `moldau.state.memory.max.bytes` they reduce the stores' budget.
 public final class Cache {
-    /// A store gives up this part of the cache at a time, so that it is not looked for with each change.
+    /// An eviction frees an extra 1/STEPS of the cache, so that not every write has to search for a store to evict
+    /// from.
     private static final int STEPS = 256;
 
     private final List<CachedEntries> members = new ArrayList<>();
@@ -22,12 +23,12 @@ public final class Cache {
         this.bytesMax = bytesMax;
     }
 
-    /// Takes effect with the next change that is held back. Callable from any thread, as is [#bound].
+    /// Sets the cache size, which takes effect with the next cached write. Callable from any thread, as is [#bound].
     public void resize(long newBytesMax) {
         bytesMax = newBytesMax;
     }
 
-    /// @param newRoomMax what stores and buffers of `suppress` may take together
+    /// @param newRoomMax the combined limit for store caches and suppression buffers
     public void bound(long newRoomMax) {
         roomMax = newRoomMax;
     }
@@ -45,14 +46,14 @@ public final class Cache {
         assert bytes >= 0 : "the cache gave back more than it took: " + bytes;
     }
 
-    /// Counts what a buffer of `suppress` takes more, or less.
+    /// Accounts for the growth of a suppression buffer, which is negative if it has shrunk.
     public void addSuppressed(long more) {
         suppressedBytes += more;
         assert suppressedBytes >= 0 : "buffers gave back more than they took: " + suppressedBytes;
         if (more > 0) makeRoom(null);
     }
 
-    /// Whether buffers of `suppress` alone take more than the bound leaves them.
+    /// Whether the suppression buffers alone exceed the memory limit.
     public boolean isOverrun() {
         return suppressedBytes > roomMax;
     }
@@ -65,10 +66,10 @@ public final class Cache {
         return limit() == 0;
     }
 
-    /// Has stores give up what can go without a trace, until all fits.
+    /// Evicts clean entries until the cache is within its limit.
     ///
-    /// @param writer null if no change is to go on instead
-    /// @return false if it does not fit yet
+    /// @param writer the store that can flush dirty entries instead; null if there is none
+    /// @return false if the cache is still over its limit
     boolean makeRoom(CachedEntries writer) {
         long limit = limit();
         while (bytes > limit) {

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// One partition's entries after the other's. Each is opened when the one before is done.
+/// Concatenates iterators, such as those of several partitions. Each is opened when the previous one is exhausted.
 final class Chained<K, V> implements KeyValueIterator<K, V> {
     private final Iterator<Supplier<KeyValueIterator<K, V>>> parts;
     private KeyValueIterator<K, V> current;

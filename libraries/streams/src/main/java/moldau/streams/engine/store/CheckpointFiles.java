@@ -11,8 +11,8 @@ import moldau.streams.errors.ProcessorStateException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The files in which Kafka Streams notes how far the stores of a task have their changelogs, unless a store keeps
-/// that itself: `.checkpoint`, and in later versions `.checkpoint_<store>`.
+/// Reads the files in which Kafka Streams saves the changelog offsets of stores that do not manage their own:
+/// `.checkpoint`, and in later versions `.checkpoint_<store>`.
 ///
 /// ```
 /// 0                               the version
@@ -20,14 +20,14 @@ import org.slf4j.LoggerFactory;
 /// app-counts-changelog 0 4711     topic, partition, offset; the offset is negative if it is unknown
 /// ```
 ///
-/// Under exactly-once Kafka Streams deletes them while a task runs, so they also say that it was closed in order.
+/// Under exactly-once Kafka Streams deletes them while a task runs, so they also say that it was closed cleanly.
 public final class CheckpointFiles {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointFiles.class);
     private static final String NAME = ".checkpoint";
 
     private CheckpointFiles() {}
 
-    /// @return null if the task has no such file; no offsets of a file that cannot be understood
+    /// @return the saved offsets, ignoring unreadable files; null if the task has no checkpoint file
     public static Map<TopicPartition, Long> read(File task) {
         List<File> files = of(task);
         if (files.isEmpty()) return null;

@@ -9,28 +9,30 @@ import moldau.streams.query.QueryResult;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStoreIterator;
 
-/// Queries with `READ_COMMITTED`. Within one, caches and databases show nothing of what waits in them, so the layers
-/// between need not know of it. Stores in memory keep nothing apart, and show what they have.
+/// Marks the current thread as running a `READ_COMMITTED` query. Caches and databases then hide their uncommitted
+/// writes, so the layers in between need no isolation parameter. In-memory stores have no such buffer, and hide
+/// nothing.
 public final class CommittedReads {
     private static final ScopedValue<Boolean> WITHIN = ScopedValue.newInstance();
-    /// Most programs never ask, and their tasks are not to pay for a look at the scope. One who asks has set it.
+    /// Spares applications without such queries the scoped-value lookup. It need not be volatile, because a querying
+    /// thread sets it itself.
     private static boolean isEverAsked;
 
     private CommittedReads() {}
 
-    /// Whether this thread is within such a query.
+    /// Whether the current thread is inside a `READ_COMMITTED` query.
     public static boolean areAsked() {
         return isEverAsked && WITHIN.isBound();
     }
 
-    /// @param read must have read all when it returns
+    /// @param read must finish reading before it returns, because the isolation level applies only during the call
     public static <R> R call(IsolationLevel level, Supplier<R> read) {
         if (level != IsolationLevel.READ_COMMITTED) return read.get();
         isEverAsked = true;
         return ScopedValue.where(WITHIN, true).call(read::get);
     }
 
-    /// As [#call], for a result that may be an iterator.
+    /// Runs a query at an isolation level. If the result is an iterator, its later calls use that level too.
     public static <R> QueryResult<R> query(IsolationLevel level, Supplier<QueryResult<R>> ask) {
         QueryResult<R> result = call(level, ask);
         if (level != IsolationLevel.READ_COMMITTED || result.isFailure()) return result;
@@ -42,7 +44,7 @@ public final class CommittedReads {
         return same;
     }
 
-    /// A view all of whose calls are such queries.
+    /// Returns a view of a store or iterator whose calls all run at the given isolation level.
     @SuppressWarnings("unchecked")
     static <V> V view(IsolationLevel level, Class<? super V> kind, V all) {
         if (level != IsolationLevel.READ_COMMITTED) return all;
@@ -52,7 +54,7 @@ public final class CommittedReads {
         });
     }
 
-    /// An iterator opens partitions and databases as it comes to them.
+    /// Wraps an iterator so that it stays `READ_COMMITTED`, because it opens partitions and segments lazily.
     @SuppressWarnings("unchecked")
     private static <R> R kept(R answer) {
         if (!(answer instanceof KeyValueIterator)) return answer;

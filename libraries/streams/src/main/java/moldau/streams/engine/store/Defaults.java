@@ -15,7 +15,7 @@ record Defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde, Stri
         return new Defaults(context::keySerde, context::valueSerde, context.applicationId());
     }
 
-    /// @param given null for the application's
+    /// @param given the store's own serde, or null for the application's default
     <T> Serde<T> serde(Serde<T> given, String store, boolean isKey) {
         Serde<?> serde = given != null ? given : isKey ? keySerde.get() : valueSerde.get();
         if (serde == null) {

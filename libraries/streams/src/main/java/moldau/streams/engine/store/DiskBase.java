@@ -32,16 +32,16 @@ import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
-/// One database of a store. In a task, changes wait in memory, and a commit writes them with the changelog's offset
-/// as one batch to the write-ahead log: whenever the process ends, the database has what the changelog has up to the
-/// offset that it names. So its status stays that of a closed one, and Kafka Streams trusts it, too.
+/// One RocksDB database of a store. In a task, writes are buffered in memory, and a commit writes them and the
+/// changelog offset as one batch to the write-ahead log. After any crash the database therefore matches the changelog
+/// up to its saved offset. Its status stays "closed", so that Kafka Streams trusts it too.
 ///
-/// Outside of a task nobody commits. Changes are made at once then, and without the log.
+/// Outside a task there are no commits, so writes are applied immediately and without the write-ahead log.
 final class DiskBase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
     private static final byte[] LAYOUT = "layout".getBytes(StandardCharsets.UTF_8);
-    /// Where a sorted file is written before the database takes it over.
+    /// The temporary name of an SST file that restoration writes for ingestion.
     private static final String FILLING = "filling.sst";
 
     private final DiskErrors errors;
@@ -54,20 +54,21 @@ final class DiskBase {
     private final RocksDB db;
     private final DiskValues values;
 
-    /// Moldau's first release changed no values, but wrote timestamps and headers into any family. Such a database
-    /// goes on so, and stays known by a position that no zero follows.
+    /// Whether Moldau's first release wrote this database. That release stored timestamps and headers in any column
+    /// family without converting values. Such a database keeps that format, and is recognized by a saved position
+    /// without a trailing zero.
     private final boolean isOfFirstRelease;
     private final Set<DiskEntries> iterators = ConcurrentHashMap.newKeySet();
-    /// Readers of other threads hold it, since a closed database must not be touched.
+    /// Readers hold the read lock and closing takes the write lock, because a closed database must not be accessed.
     private final StampedLock open = new StampedLock();
     private volatile boolean closed;
     private final DiskLoad load;
-    /// Whether the load has entries that belong here already.
+    /// Whether `load` holds restored entries that have not been written to the database yet.
     private volatile boolean isLoading;
     private final Uncommitted uncommitted = new Uncommitted();
-    /// Ranges of keys that go with the next commit.
+    /// The key ranges that the next commit deletes.
     private final List<KeyValue<byte[], byte[]>> doomed = new ArrayList<>();
-    /// What changes may take while they wait; 0 if they do not wait.
+    /// The limit on buffered uncommitted writes; 0 if writes are not buffered.
     private long waitingBytesMax;
     private Content content = Content.COMMITTED;
     private Map<TopicPartition, Long> lastOffsets;
@@ -76,9 +77,9 @@ final class DiskBase {
 
     private enum Content {
         COMMITTED,
-        /// It has changes that the next commit is for.
+        /// The database contains uncommitted writes, which the next commit will cover.
         AHEAD,
-        /// It has changes that were given up.
+        /// The database contains writes that were aborted.
         SPOILED
     }
 
@@ -115,23 +116,23 @@ final class DiskBase {
         OpenBases.ALL.add(this);
     }
 
-    /// Else the directory would stay locked for as long as the process lives.
+    /// Frees the native resources, without which the directory would stay locked until the process exits.
     ///
-    /// @param opened null if it has not come to that
+    /// @param opened null if the database was never opened
     private void release(DiskFamilies opened) {
         if (opened != null) opened.close();
         writing.close();
         options.close();
     }
 
-    /// Whether nobody can say how far in its changelog the content is: the last user wrote what was not committed
-    /// and did not close the database, or left no offsets.
+    /// Whether the contents cannot be matched to a changelog offset, because the last user wrote uncommitted data and
+    /// did not close the database, or saved no offsets.
     boolean isUncertain() {
         byte[] status = note(STATUS);
         return status == null ? !isEmpty(data) : Longs.at(status, 0) != 0;
     }
 
-    /// Whether a version of Kafka Streams has filled it that keeps offsets in a `.checkpoint` file.
+    /// Whether the data was written by a Kafka Streams version that keeps offsets in a `.checkpoint` file.
     boolean lacksStatus() {
         return note(STATUS) == null && !isEmpty(data);
     }
@@ -144,7 +145,7 @@ final class DiskBase {
         }
     }
 
-    /// As [StoreFiles#verify].
+    /// Verifies the checksums of all SST files. Callable from any thread.
     void verify() {
         long stamp = open.readLock();
         try {
@@ -156,26 +157,27 @@ final class DiskBase {
         }
     }
 
-    /// Whether it was made, and nothing more came of it.
+    /// Whether the database was created but never written to.
     boolean isUnused() {
         return note(STATUS) == null && isEmpty(offsets) && isEmpty(data);
     }
 
-    /// From here on changes are made at once.
+    /// Starts unbuffered mode, in which writes are applied immediately, and marks the database as open.
     void begin() {
         write(batch -> batch.put(offsets, STATUS, number(1)));
     }
 
-    /// From here on changes wait for their commit.
+    /// Starts buffering writes until they are committed.
     ///
-    /// @param bytesMax past which they are written all the same, and the database is uncertain until that commit
-    /// @param changelogOffsets that a new database begins with
+    /// @param bytesMax the size beyond which writes are applied early, which makes the database untrusted until the
+    ///     commit
+    /// @param changelogOffsets the initial offsets of a new database
     void hold(long bytesMax, Map<TopicPartition, Long> changelogOffsets) {
         assert bytesMax > 0 : bytesMax;
         waitingBytesMax = bytesMax;
         writing.setDisableWAL(false);
         if (Arrays.equals(note(STATUS), number(0))) return;
-        // Other databases of the store may come to name later offsets, so this one must not be lost with the power.
+        // This write is synced. Other segments may save later offsets, so a power failure must not lose this one.
         trust(changelogOffsets);
     }
 
@@ -215,7 +217,8 @@ final class DiskBase {
         if (uncommitted.bytes() > waitingBytesMax) writeAhead();
     }
 
-    /// No commit can come in the middle of a processor's call, however much it changes.
+    /// Applies the buffered writes before their commit, because no commit is possible in the middle of a processor
+    /// call.
     private void writeAhead() {
         write(batch -> {
             uncommitted.giveTo((key, value) -> add(batch, key, value));
@@ -233,7 +236,7 @@ final class DiskBase {
         else write(batch -> batch.deleteRange(data, from, to));
     }
 
-    /// Takes entries of a changelog, which may be read from its beginning, so any number of them.
+    /// Adds entries that are restored from a changelog. They are batched, because a full restore can be very large.
     void fill(Collection<KeyValue<byte[], byte[]>> entries) {
         synchronized (load) {
             isLoading = true;
@@ -241,12 +244,12 @@ final class DiskBase {
         }
     }
 
-    /// Whether entries that it was filled with wait for more.
+    /// Whether restored entries are buffered and not yet written.
     boolean isLoading() {
         return isLoading;
     }
 
-    /// Has everything be here that it was filled with.
+    /// Writes all buffered restored entries to the database.
     private void settle() {
         if (!isLoading) return;
         synchronized (load) {
@@ -291,7 +294,7 @@ final class DiskBase {
         }
     }
 
-    /// @param sorted since a key that comes after the one before finds its place in memory at once
+    /// @param sorted entries in key order, which makes inserting them into the memtable much cheaper
     private void add(WriteBatch batch, List<KeyValue<byte[], byte[]>> sorted) throws RocksDBException {
         for (KeyValue<byte[], byte[]> entry : sorted) add(batch, entry.key, entry.value);
     }
@@ -318,7 +321,7 @@ final class DiskBase {
             mustBeOpen();
             RocksIterator stored;
             Iterator<KeyValue<Bytes, byte[]>> waiting;
-            // No commit may take changes away between the two.
+            // The lock prevents a commit from clearing the write buffer between opening the two iterators.
             synchronized (uncommitted) {
                 stored = db.newIterator(data);
                 waiting = uncommitted.range(from, to, backwards);
@@ -335,7 +338,7 @@ final class DiskBase {
         return !iterators.isEmpty();
     }
 
-    /// A closed database must not be touched: that ends the whole process.
+    /// Throws if the database is closed, because native access to it would crash the JVM.
     private void mustBeOpen() {
         if (closed) {
             throw new InvalidStateStoreException("Store " + errors.store() + " is currently closed");
@@ -355,7 +358,7 @@ final class DiskBase {
         }
     }
 
-    /// Writes the changes that wait and how far the content is with them: all of that, or nothing.
+    /// Atomically writes the buffered changes, the changelog offsets and the position.
     void commit(Map<TopicPartition, Long> changelogOffsets, Position position) {
         settle();
         boolean isSame = uncommitted.bytes() == 0 && doomed.isEmpty() && content == Content.COMMITTED
@@ -375,7 +378,7 @@ final class DiskBase {
         discard();
     }
 
-    /// Drops the changes that wait.
+    /// Drops the buffered uncommitted writes.
     void discard() {
         uncommitted.clear();
         doomed.clear();
@@ -390,7 +393,7 @@ final class DiskBase {
         return content == Content.COMMITTED;
     }
 
-    /// As [StoreFiles#snapshot].
+    /// Creates a RocksDB checkpoint in the directory `to`. Callable from any thread.
     void snapshot(Path to) {
         long stamp = open.readLock();
         try {
@@ -409,7 +412,7 @@ final class DiskBase {
         return changelog.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    /// Null if it is unknown.
+    /// Returns the saved offset of a changelog, or null if there is none.
     Long committedOffset(TopicPartition changelog) {
         byte[] offset = note(name(changelog));
         return offset == null ? null : Longs.at(offset, 0);
@@ -419,7 +422,7 @@ final class DiskBase {
         return DiskPosition.read(note(POSITION));
     }
 
-    /// True also if none is noted, as by Kafka Streams.
+    /// Whether the saved segment layout equals this one. Also true if none is saved, as with Kafka Streams.
     boolean mayHaveLayout(String layout) {
         byte[] noted = note(LAYOUT);
         return noted == null || layout.equals(new String(noted, StandardCharsets.UTF_8));
@@ -438,7 +441,7 @@ final class DiskBase {
         }
     }
 
-    /// A number that RocksDB keeps; 0 once the database is closed. Callable from any thread, as is [#fileCount].
+    /// Returns a numeric RocksDB property, or 0 once closed. Callable from any thread, as is [#fileCount].
     long property(String name) {
         long stamp = open.readLock();
         try {
@@ -450,7 +453,7 @@ final class DiskBase {
         }
     }
 
-    /// Null if there is no bound.
+    /// Returns the process-wide RocksDB memory, or null if no memory limit is set.
     DiskMemory memory() {
         return options.memory();
     }
@@ -459,7 +462,7 @@ final class DiskBase {
         return unlessClosing(() -> db.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
     }
 
-    /// Blocks, indexes and filters that are in no shared cache.
+    /// Returns the memory of the blocks, indexes and filters that are outside the shared block cache.
     long ownBlockBytes() {
         return unlessClosing(
                 () -> options.ownBlockBytes() + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
@@ -476,7 +479,8 @@ final class DiskBase {
         long take() throws RocksDBException;
     }
 
-    /// For threads of other tasks, which must not wait for one that closes the database: that may wait for them.
+    /// Runs an operation, or returns 0 if the database is closing. Other tasks' threads must not block on the closing
+    /// thread, which may itself be waiting for them.
     private long unlessClosing(Measure measure) {
         long stamp = open.tryReadLock();
         if (stamp == 0) return 0;
@@ -508,17 +512,17 @@ final class DiskBase {
         }
     }
 
-    /// How the time of a database ends.
+    /// The ways in which a database is closed.
     private enum End {
-        /// Everything is on disk, and may be trusted.
+        /// A clean close, after which the files can be trusted.
         WHOLE,
-        /// If changes were made at once, those who need exactly what was committed must not trust it.
+        /// A dirty close. If writes were not buffered, the files cannot be trusted under exactly-once.
         ABANDONED,
-        /// Nothing more is written, because it is corrupt or about to be deleted.
+        /// A close without flushing, because the database is corrupt or about to be deleted.
         UNFLUSHED
     }
 
-    /// As [StoreFiles#hurry].
+    /// Makes closing skip the memtable flush, provided that the write-ahead log is in use.
     void hurry() {
         isHurried = waitingBytesMax > 0;
     }
@@ -541,7 +545,7 @@ final class DiskBase {
         }
     }
 
-    /// Iterators that are still open end, too.
+    /// Closes the database and any iterators that are still open.
     private void end(End end) {
         long stamp = open.writeLock();
         try {

@@ -11,11 +11,11 @@ interface DiskDatabases extends StoreFiles {
 
     void flush();
 
-    /// Null if it is unknown.
+    /// Returns the saved offset of a changelog, or null if it is unknown.
     Long committedOffset(TopicPartition changelog);
 
     void close();
 
-    /// As [ManagedStore#abandon].
+    /// Closes the databases without marking their contents as clean.
     void abandon();
 }

@@ -12,7 +12,7 @@ import moldau.streams.state.KeyValueIterator;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/// Entries of a database. Must be closed, or it stays in memory until the database is.
+/// An iterator over a RocksDB database. Unless it is closed, it holds memory until the database closes.
 final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
     private final RocksIterator inner;
     private final byte[] from;
@@ -46,7 +46,7 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
         read();
     }
 
-    /// These entries with changes above them, which come in the same order and are as the database would keep them.
+    /// Overlays these entries with uncommitted writes, which must have the same order and the database's value format.
     KeyValueIterator<Bytes, byte[]> below(Iterator<KeyValue<Bytes, byte[]>> changes) {
         return new Merged<>(this, new Iterator<>() {
             @Override
@@ -66,7 +66,7 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
     private void read() {
         next = null;
         if (!inner.isValid()) {
-            // RocksDB ends an iterator at an error as it does at the end of the data.
+            // A RocksDB iterator becomes invalid both on an error and at the end of the data, so check its status.
             try {
                 inner.status();
             } catch (RocksDBException failed) {

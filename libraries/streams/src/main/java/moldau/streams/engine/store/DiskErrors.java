@@ -13,7 +13,7 @@ final class DiskErrors {
     private final StoreRecovery recovery;
     private volatile boolean isCorrupt;
 
-    /// @param directory has all databases of the store
+    /// @param directory the directory that contains all of the store's databases
     DiskErrors(String store, File directory, StoreRecovery recovery) {
         this.store = store;
         this.directory = directory;
@@ -28,7 +28,7 @@ final class DiskErrors {
         return isCorrupt;
     }
 
-    /// @param what was tried, such as "read"
+    /// @param what the operation that failed, such as "read"
     ProcessorStateException of(String what, Exception cause) {
         if (cause instanceof RocksDBException failure && isCorruption(failure)) {
             return corruption(cause.getMessage(), cause);

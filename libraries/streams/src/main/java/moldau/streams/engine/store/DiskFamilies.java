@@ -37,7 +37,7 @@ import org.rocksdb.WriteOptions;
 final class DiskFamilies {
     /// The file without which a directory has no database.
     static final String CURRENT = "CURRENT";
-    /// Ends the names of table files.
+    /// The suffix of SST file names.
     static final String TABLE = ".sst";
     /// What [#CURRENT] is called while its database is being deleted.
     private static final String DELETING = CURRENT + Trees.GOING;
@@ -52,7 +52,7 @@ final class DiskFamilies {
     DiskFamilies(File directory, ValueLayout layout, DiskOptions options) throws IOException, RocksDBException {
         this.directory = directory;
         this.layout = layout;
-        // What is there without that file is left of a database that was being made or deleted.
+        // Files without CURRENT are leftovers of an interrupted creation or deletion.
         if (!new File(directory, CURRENT).exists()) delete(directory);
         Files.createDirectories(directory.toPath());
         List<String> names = new ArrayList<>(List.of("default"));
@@ -68,7 +68,8 @@ final class DiskFamilies {
                     name.getBytes(StandardCharsets.UTF_8), options.family(name.equals(family(layout)))));
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
-        // Commits count on the log, whatever a program has set for it: Kafka Streams has none, and ignores that.
+        // Commits rely on the write-ahead log, so override the user's WAL options. Kafka Streams, which disables the
+        // WAL, ignores them too.
         options.database().setWalDir("").setManualWalFlush(false);
         db = RocksDB.open(options.database(), directory.getPath(), wanted, handles);
         for (int i = 0; i < handles.size(); i++) families.put(names.get(i), handles.get(i));
@@ -76,7 +77,7 @@ final class DiskFamilies {
         offsets = families.get("offsets");
     }
 
-    /// All families must be opened, also those of other formats.
+    /// Lists the existing column families. RocksDB requires opening all of them, including those of other formats.
     static List<String> names(File directory) throws RocksDBException {
         if (!new File(directory, CURRENT).exists()) return List.of();
         try (Options any = new Options()) {
@@ -85,27 +86,26 @@ final class DiskFamilies {
         }
     }
 
-    /// The directory of a store is a database itself, or has one for each stretch of time.
+    /// Returns a store's databases: its directory itself, or one subdirectory for each time segment.
     static List<File> databases(File store) {
         if (new File(store, CURRENT).exists()) return List.of(store);
         File[] inside = store.listFiles(File::isDirectory);
         return inside == null ? List.of() : List.of(inside);
     }
 
-    /// What the table files of a database take.
+    /// Returns the total size of a database's SST files.
     static long tableBytes(File directory) {
         File[] tables = directory.listFiles((_, name) -> name.endsWith(TABLE));
         return tables == null ? 0 : Stream.of(tables).mapToLong(File::length).sum();
     }
 
-    /// Whether a database has lost the file that names its content. One that was being made has no table files yet.
+    /// Whether a database has lost its `CURRENT` file. A half-created database differs in having no SST files yet.
     static boolean hasLostCurrent(File directory) {
         return !new File(directory, CURRENT).exists() && !new File(directory, DELETING).exists()
                 && tableBytes(directory) > 0;
     }
 
-    /// Deletes a database that is closed. Whenever the process ends, the rest is known to be neither a database nor a
-    /// corrupt one.
+    /// Deletes a closed database. The order ensures that after a crash the remains look neither valid nor corrupt.
     static void delete(File directory) throws IOException {
         File current = new File(directory, CURRENT);
         if (current.exists()) {
@@ -125,8 +125,8 @@ final class DiskFamilies {
         };
     }
 
-    /// Moves what is left in the family of an older format. A store that kept more than it is now
-    /// asked for is refused: headers would be lost.
+    /// Migrates the entries of column families with an older value format. A downgrade is rejected, because it would
+    /// lose timestamps or headers.
     void convert(String store, WriteOptions writing) throws RocksDBException {
         for (ValueLayout other : ValueLayout.values()) {
             ColumnFamilyHandle from = families.get(family(other));
@@ -145,7 +145,7 @@ final class DiskFamilies {
                 }
                 entries.status();
             }
-            // Done again after a crash, it would put old values over those of later commits.
+            // Flush now, because repeating the migration after a crash would overwrite newer values with old ones.
             flush();
         }
     }
@@ -158,7 +158,7 @@ final class DiskFamilies {
         }
     }
 
-    /// Moves all that the database has in memory to files of their own.
+    /// Flushes the memtables of all column families to SST files.
     void flush() throws RocksDBException {
         try (FlushOptions flushing = new FlushOptions().setWaitForFlush(true)) {
             db.flush(flushing, List.copyOf(families.values()));

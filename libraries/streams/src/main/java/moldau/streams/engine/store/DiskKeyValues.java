@@ -11,7 +11,7 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
-/// Bytes to bytes, on disk, in `<task>/rocksdb/<store>`.
+/// A key-value bytes store in RocksDB, in `<task>/rocksdb/<store>`.
 final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final DiskSingle database;
     private final DiskLifecycle lifecycle;

@@ -11,19 +11,20 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
-/// Entries that a store is filled with, until there are enough for a file of their own: sorted here and taken over
-/// as it is, such a file costs the database less than to find a place for one entry after the other.
+/// Buffers restored entries until there are enough for an SST file. Sorting them here and ingesting the file is cheaper
+/// than inserting them into RocksDB one by one.
 final class DiskLoad {
-    /// Of a collection that comes while there is more to come.
+    /// A restore batch with at least this many entries suggests that more will follow.
     private static final int MANY = 2_000;
     private static final int ENTRIES_MAX = 500_000;
-    /// The thread's running tasks wait while a file is written, however large the heap is.
+    /// Limits the file size regardless of the heap, because the thread's running tasks wait while a file is written.
     private static final long FILE_BYTES_MAX = 64 << 20;
-    /// A power of two that is larger than all that may come before they are taken.
+    /// A power of two above the maximum number of buffered entries. Sorting packs an entry's index into the bits below
+    /// it.
     private static final long PLACES = 1 << 20;
-    /// What an entry takes beside its bytes.
+    /// The heap overhead of an entry, in addition to its key and value.
     private static final int ENTRY_BYTES = 96;
-    /// All stores of the process are filled at the same time, and must not fill its memory.
+    /// The limit for all restore buffers of the process together, because all stores may be restored at the same time.
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 8;
     private static final Comparator<KeyValue<byte[], byte[]>> BY_KEY =
             (one, other) -> Arrays.compareUnsigned(one.key, other.key);
@@ -36,7 +37,7 @@ final class DiskLoad {
         this.bytesMax = Math.min(BYTES_MAX, shares.restoring());
     }
 
-    /// @return whether it is time to [#take] them
+    /// Buffers entries, and returns whether the buffer should now be written.
     boolean add(Collection<KeyValue<byte[], byte[]>> more) {
         if (entries.size() + more.size() > PLACES) throw new IllegalArgumentException(more.size() + " entries at once");
         long before = bytes;
@@ -52,7 +53,7 @@ final class DiskLoad {
         return entries.isEmpty();
     }
 
-    /// All of them in order, of each key the last.
+    /// Empties the buffer, and returns the last entry of each key in key order.
     List<KeyValue<byte[], byte[]>> take() {
         List<KeyValue<byte[], byte[]>> all = sorted(entries);
         List<KeyValue<byte[], byte[]>> last = new ArrayList<>(all.size());
@@ -64,8 +65,8 @@ final class DiskLoad {
         return last;
     }
 
-    /// By the first bytes in which keys differ, as numbers with the place of the entry in their last bits: these are
-    /// sorted many times as fast as the keys. What is equal so far is few, and sorted by the whole keys.
+    /// Sorts by packing each key's first bytes after the common prefix and the entry's index into a `long`, which sorts
+    /// many times faster than keys do. The few ties are then sorted by their whole keys.
     private static List<KeyValue<byte[], byte[]>> sorted(List<KeyValue<byte[], byte[]>> entries) {
         if (entries.size() < 2) return entries;
         if (entries.size() > PLACES) return entries.stream().sorted(BY_KEY).toList();
@@ -88,7 +89,7 @@ final class DiskLoad {
         return sorted;
     }
 
-    /// With how many bytes all keys begin alike.
+    /// Returns the length of the prefix that all keys share.
     private static int same(List<KeyValue<byte[], byte[]>> entries) {
         byte[] first = entries.getFirst().key;
         int same = first.length;
@@ -111,7 +112,7 @@ final class DiskLoad {
         bytes = 0;
     }
 
-    /// Whether so many are worth a file.
+    /// Whether there are enough entries to ingest them as an SST file.
     static boolean areMany(List<KeyValue<byte[], byte[]>> sorted) {
         return sorted.size() > MANY;
     }

@@ -6,12 +6,12 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/// Reads single values through buffers outside the heap. Asked with arrays, RocksDB's binding throws and catches an
-/// exception of C++ for each key that is not there, which costs three times as much as the search.
+/// Reads single values through direct buffers. With byte arrays, RocksDB's Java binding throws and catches a C++
+/// exception for each missing key, which costs three times as much as the lookup.
 final class DiskLookup {
     private static final int KEY_BYTES_MAX = 1 << 10;
     private static final int VALUE_BYTES_FIRST = 4 << 10;
-    /// A larger value is searched for twice.
+    /// The maximum size of the value buffer. A larger value needs a second lookup.
     private static final int VALUE_BYTES_MAX = 256 << 10;
     private static final ReadOptions READING = new ReadOptions();
     private static final ThreadLocal<DiskLookup> OF_THREAD = ThreadLocal.withInitial(DiskLookup::new);
@@ -21,9 +21,9 @@ final class DiskLookup {
 
     private DiskLookup() {}
 
-    /// Null if there is none.
+    /// Returns the value of a key, or null if there is none.
     static byte[] get(RocksDB db, ColumnFamilyHandle family, byte[] key) throws RocksDBException {
-        // A virtual thread is likely to ask once, and its buffers would wait for a collection.
+        // A virtual thread probably reads only once, and its direct buffers would linger until garbage collection.
         if (key.length > KEY_BYTES_MAX || Thread.currentThread().isVirtual()) return db.get(family, key);
         return OF_THREAD.get().read(db, family, key);
     }

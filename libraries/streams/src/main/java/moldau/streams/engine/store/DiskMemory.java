@@ -11,22 +11,22 @@ import org.rocksdb.WriteBufferManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What all databases of a process take together, if `moldau.state.memory.max.bytes` bounds it: one cache of blocks,
-/// indexes and filters, to which memtables are charged. These may have half of it. What a database takes just by being
-/// open cannot be charged, so room is left for that beside the cache.
+/// The memory that all RocksDB databases of a process share under `moldau.state.memory.max.bytes`. One cache holds
+/// blocks, indexes and filters, and memtables are charged to it, up to half its size. The fixed overhead of an open
+/// database cannot be charged, so room is reserved for it outside the cache.
 ///
-/// RocksDB by itself flushes only a database that is being written to. Memtables of idle ones would stay, and leave
-/// the others no room, so writers look at all of them now and then.
+/// RocksDB flushes only the database that is being written to. Idle memtables would crowd out the others, so writers
+/// periodically check the memtables of all databases.
 final class DiskMemory {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMemory.class);
-    /// What an open database takes beside the cache, roughly; and the most that is left for all.
+    /// The approximate overhead of an open database outside the cache, and the most that is reserved for all of them.
     private static final long BASE_BYTES = 256 << 10;
     private static final long BASES_BYTES_MAX = 256 << 20;
-    /// RocksDB does not work with less.
+    /// The smallest block cache with which RocksDB works.
     private static final long BYTES_MIN = 1 << 20;
-    /// Of the cache, for indexes and filters: each search needs them.
+    /// The fraction of the cache that is prioritized for indexes and filters, which every lookup needs.
     private static final double INDEX_SHARE = 0.3;
-    /// How many times the memtables are looked at while their share is written. They grow by a multiple of that.
+    /// Memtable sizes are checked whenever 1/LOOKS of their budget has been written. They grow by several times that.
     private static final int LOOKS = 64;
     private static DiskMemory shared;
 
@@ -53,7 +53,7 @@ final class DiskMemory {
         this.buffers = new WriteBufferManager(memtableBytesMax, blocks);
     }
 
-    /// The memory of this process, for one database until its [#leave]; null if there is no bound.
+    /// Returns the shared memory, which one database may use until it calls [#leave]. Returns null if no limit is set.
     ///
     /// @throws ConfigException if another application of the process has databases open under another bound
     static DiskMemory join(MemoryShares shares) {
@@ -112,8 +112,8 @@ final class DiskMemory {
         return all;
     }
 
-    /// Called after each write. If memtables have three quarters of their share, the writer waits until the largest
-    /// are files.
+    /// Called after each write. If memtables exceed three quarters of their budget, the writer flushes the largest
+    /// ones.
     void wrote(long bytes) {
         if (writtenBytes.addAndGet(bytes) < memtableBytesMax / LOOKS) return;
         synchronized (this) {

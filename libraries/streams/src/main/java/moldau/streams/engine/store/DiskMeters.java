@@ -13,8 +13,8 @@ import moldau.streams.processor.StateStoreContext;
 import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
 
-/// What RocksDB tells of a store, summed over its databases. Properties are asked for when somebody reads. Statistics
-/// slow each call down, and are kept with `metrics.recording.level=DEBUG` only.
+/// The RocksDB metrics of a store, summed over its databases. Properties are fetched when a metric is read. Statistics
+/// slow down every operation, and are collected only with `metrics.recording.level=DEBUG`.
 final class DiskMeters {
     private static final List<String> SUMMED = List.of("num-entries-active-mem-table", "num-deletes-active-mem-table",
             "num-entries-imm-mem-tables", "num-deletes-imm-mem-tables", "num-immutable-mem-table",
@@ -31,7 +31,7 @@ final class DiskMeters {
     private final Supplier<Collection<DiskBase>> bases;
     private Statistics statistics;
 
-    /// @param bases those that the store has at the time; read by any thread
+    /// @param bases supplies the store's current databases; called from any thread
     DiskMeters(StateStoreContext context, String store, Supplier<Collection<DiskBase>> bases) {
         this.bases = bases;
         StoreMeters meters = context instanceof StoreContext own ? own.meters(store) : StoreMeters.NONE;
@@ -48,7 +48,7 @@ final class DiskMeters {
         showStatistics(group);
     }
 
-    /// For the databases of the store to count in; null if nobody wants that.
+    /// Returns the statistics object that the store's databases share, or null if statistics are off.
     synchronized Statistics statistics() {
         return statistics;
     }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 
-/// Reads how far in their changelogs the stores of a task are on disk, without opening the task. It names no
-/// class of RocksDB, because a program whose stores on disk are its own need not have that library.
+/// Reads the saved changelog offsets of a task's stores without opening the task. It references no RocksDB class,
+/// because an application with only custom persistent stores need not have that library.
 public final class DiskOffsets {
     private DiskOffsets() {}
 
@@ -43,7 +43,7 @@ public final class DiskOffsets {
         return least;
     }
 
-    /// The topics of which the databases of one store name offsets.
+    /// Returns the topics for which a store's databases have saved offsets.
     public static Set<String> topics(File directory) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         try {

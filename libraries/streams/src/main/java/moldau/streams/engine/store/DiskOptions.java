@@ -22,22 +22,22 @@ final class DiskOptions {
     private static final long BLOCK_CACHE_BYTES = 50L << 20;
     private static final long BLOCK_BYTES = 4096;
     private static final int BLOOM_BITS = 10;
-    /// Of a buffer of writes.
+    /// The size of a memtable's Bloom filter, as a fraction of the write buffer.
     private static final double MEMORY_BLOOM_SHARE = 0.02;
-    /// For a family that has a few entries, and for each under a bound: a memtable grows by so much.
+    /// The arena block size by which a memtable grows, for small column families and for all under a memory limit.
     private static final long SMALL_STEP_BYTES = 16 << 10;
-    /// Under a bound, as what each database takes however little it has counts hundreds of times.
+    /// Small I/O buffers for use under a memory limit, because a process can have hundreds of databases.
     private static final long FILE_BUFFER_BYTES = 16 << 10;
     private static final long READ_AHEAD_BYTES = 128 << 10;
-    /// Under a bound: the parts of all memtables that one may be, and that its filter is.
+    /// Under a memory limit, the total memtable budget is divided by these to cap one memtable and its Bloom filter.
     private static final int MEMTABLES_MIN = 4;
     private static final int MEMORY_BLOOMS = 4096;
 
     private final String store;
     private final Options given = new Options();
-    /// Null if there is no bound.
+    /// The process-wide RocksDB memory. Null if no memory limit is set.
     private final DiskMemory shared;
-    /// Null if the process has one for all.
+    /// This database's own block cache. Null if the process has a shared one.
     private final org.rocksdb.Cache ownBlocks;
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS, false);
     private final RocksDBConfigSetter setter;
@@ -54,7 +54,8 @@ final class DiskOptions {
                 .setBlockCache(shared == null ? ownBlocks : shared.blocks())
                 .setBlockSize(BLOCK_BYTES).setFormatVersion(6).setFilterPolicy(bloom);
         given.setWriteBufferSize(WRITE_BUFFER_BYTES);
-        // Half of what is asked for is not there, as with each new window: that is known without a search.
+        // Many lookups miss, such as the first of each new window. A memtable Bloom filter answers them without a
+        // search.
         given.setMemtablePrefixBloomSizeRatio(MEMORY_BLOOM_SHARE).setMemtableWholeKeyFiltering(true);
         given.setCompressionType(CompressionType.NO_COMPRESSION);
         given.setCompactionStyle(CompactionStyle.UNIVERSAL);
@@ -85,8 +86,8 @@ final class DiskOptions {
                 NamedClass.of(StreamsConfig.ROCKSDB_CONFIG_SETTER_CLASS_CONFIG, named, RocksDBConfigSetter.class));
     }
 
-    /// Has all that grows with the data be in the shared cache. Indexes and filters are there in pieces, as those of
-    /// a whole file would push each other out.
+    /// Moves all memory that grows with the data into the shared cache. Indexes and filters are partitioned, because
+    /// those of whole files would evict each other.
     private void bound(BlockBasedTableConfig tables) {
         tables.setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
@@ -99,7 +100,7 @@ final class DiskOptions {
                 .setCompactionReadaheadSize(READ_AHEAD_BYTES).setTableCacheNumshardbits(1);
     }
 
-    /// Null if there is no bound.
+    /// Returns the process-wide RocksDB memory, or null if no memory limit is set.
     DiskMemory memory() {
         return shared;
     }
@@ -108,7 +109,7 @@ final class DiskOptions {
         return ownBlocks == null ? 0 : ownBlocks.getUsage();
     }
 
-    /// Of a file that is written beside the database.
+    /// Returns the options for writing an external SST file.
     Options whole() {
         return given;
     }
@@ -117,7 +118,7 @@ final class DiskOptions {
         return database;
     }
 
-    /// @param hasData else it has offsets, or what is left of an older format
+    /// @param hasData true for the data column family; false for that of the offsets or of an older format
     ColumnFamilyOptions family(boolean hasData) {
         return hasData ? family : smallFamily;
     }

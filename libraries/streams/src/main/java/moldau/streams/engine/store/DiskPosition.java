@@ -35,7 +35,7 @@ final class DiskPosition {
         return bytes.toByteArray();
     }
 
-    /// Whether there is a position, and no zero behind it.
+    /// Whether the bytes hold a position without a trailing zero, which identifies Moldau's first release.
     static boolean endsAtOnce(byte[] bytes) {
         return bytes != null && bytes.length == write(read(bytes), false).length;
     }
@@ -44,7 +44,7 @@ final class DiskPosition {
         bytes.writeBytes(ByteBuffer.allocate(4).putInt(value).array());
     }
 
-    /// @param bytes null is the beginning
+    /// @param bytes null for the empty position
     static Position read(byte[] bytes) {
         Position position = Position.emptyPosition();
         if (bytes == null) return position;

@@ -23,7 +23,7 @@ final class DiskReadOnly implements AutoCloseable {
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private RocksDB db;
 
-    /// @param names of column families, which begin with `default`
+    /// @param names the column families to open, of which `default` must be the first
     DiskReadOnly(File directory, List<String> names) throws RocksDBException {
         try {
             db = RocksDB.openReadOnly(options, directory.getPath(), names.stream()
@@ -33,7 +33,7 @@ final class DiskReadOnly implements AutoCloseable {
         }
     }
 
-    /// Adds the offsets that a database names. Of two for one changelog, the lesser counts.
+    /// Adds a database's saved offsets to the map. If a changelog is already in it, the lower offset wins.
     static void addOffsets(File database, Map<TopicPartition, Long> offsets) {
         if (!new File(database, DiskFamilies.CURRENT).exists()) return;
         try (DiskReadOnly db = new DiskReadOnly(database, List.of("default", "offsets"));
@@ -48,13 +48,13 @@ final class DiskReadOnly implements AutoCloseable {
             }
             entries.status();
         } catch (RocksDBException | NumberFormatException unreadable) {
-            // Whoever opens the store says what is wrong with it; here it only has no offset.
+            // The error is reported when a task opens the store. Here the store merely counts as having no offsets.
             LoggerFactory.getLogger(DiskReadOnly.class)
                     .debug("{} says no offsets: {}", database, unreadable.getMessage());
         }
     }
 
-    /// @param family its place among the names
+    /// @param family the column family's index in the names that were passed to the constructor
     RocksIterator entries(int family) {
         return db.newIterator(families.get(family));
     }

@@ -9,7 +9,7 @@ import moldau.streams.processor.StateStoreContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// When what is on disk may be used.
+/// The rules that decide whether a store's existing files can be trusted.
 final class DiskRules {
     private static final Logger LOG = LoggerFactory.getLogger(DiskRules.class);
     /// A database up to this size is read whole when it is opened. A larger one would hold up the thread's other tasks,
@@ -26,7 +26,7 @@ final class DiskRules {
         if (DiskFamilies.hasLostCurrent(directory)) throw errors.corruption("the file CURRENT is missing", null);
         DiskBase base = opening.get();
         try {
-            // A store that nothing can restore is of more use with a bad block than not at all.
+            // A store that cannot be rebuilt is not verified, because with one bad block it is better than no store.
             if (recovery.isRebuildable() && DiskFamilies.tableBytes(directory) <= VERIFIED_BYTES_MAX) base.verify();
             if (recovery.checkpointed() != null && base.lacksStatus()) base.trust(recovery.checkpointed());
             return base;
@@ -35,7 +35,7 @@ final class DiskRules {
         }
     }
 
-    /// Closes a database that nobody else knows of yet, which would otherwise stay locked while the process lives.
+    /// Closes a database whose initialization has failed, which would otherwise stay locked until the process exits.
     static RuntimeException abandoned(DiskBase base, RuntimeException failure) {
         try {
             base.abandon();
@@ -63,9 +63,9 @@ final class DiskRules {
         return recovery.isRebuildable();
     }
 
-    /// Changes wait for their commit if the database is of a task, which makes commits.
+    /// Enables write buffering if the database belongs to a task, which commits.
     ///
-    /// @param changelogOffsets up to which the store has nothing that belongs into this database, if that is new
+    /// @param changelogOffsets the initial offsets of a new database; no earlier changelog record belongs in it
     static void begin(StateStoreContext context, DiskBase base, Map<TopicPartition, Long> changelogOffsets) {
         if (hasCommits(context)) base.hold(((StoreContext) context).waitingBytesMax(), changelogOffsets);
         else base.begin();

@@ -24,23 +24,23 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 
-/// Databases for stretches of time, in `<task>/<store>/<store>.<start ms>`, so that old entries
-/// leave with their files.
+/// The time segments of a window or session store. Each is a database in `<task>/<store>/<store>.<start ms>`, so that
+/// entries expire by deleting files.
 ///
-/// Each names the offset of the last commit, also if that had nothing for it. A process that ends between two of them
-/// leaves some a commit ahead, and the store goes on from the least offset: the same entries are put once more.
+/// Every segment saves the offset of each commit, even without changes. A crash during a commit leaves some segments
+/// one commit ahead. Restoration then resumes from the lowest offset, and writes the same entries again.
 final class DiskSegments implements DiskDatabases {
     private final String name;
     private final long retentionMs;
     private final long segmentMs;
-    /// What decides in which database an entry lies, and under which key. Each database has it as a note.
+    /// The segment interval and key order, which determine where an entry is stored. Each database saves this string.
     private final String layout;
-    /// How old entries may be that are shown.
+    /// The maximum age of the entries that reads return.
     private final long shownMs;
     private final ConcurrentSkipListMap<Long, DiskBase> segments = new ConcurrentSkipListMap<>();
-    /// Too old by a time that is not committed yet: if the work is done again, it needs them.
+    /// Segments that have expired by an uncommitted stream time. They are kept, because reprocessing would need them.
     private final ConcurrentSkipListMap<Long, DiskBase> expired = new ConcurrentSkipListMap<>();
-    /// Made since the last commit. They have nothing that a query of committed state or a restart needs.
+    /// The segments created since the last commit. Neither a `READ_COMMITTED` query nor a restart needs their contents.
     private final Set<Long> uncommitted = new HashSet<>();
     private final StorePosition progress = new StorePosition();
     private StateStoreContext context;
@@ -48,14 +48,14 @@ final class DiskSegments implements DiskDatabases {
     private DiskValues values;
     private volatile long observedMs = -1;
     private volatile long committedMs = -1;
-    /// Of the last commit, as far as they are known.
+    /// The changelog offsets of the last commit, if they are known.
     private Map<TopicPartition, Long> offsets = Map.of();
     private volatile boolean isOpen;
     private DiskMeters meters;
     private DiskErrors errors;
 
-    /// @param showsLast whether entries are shown that are exactly as old as the retention, as
-    ///     those of windows ordered by time are
+    /// @param showsLast whether entries that are exactly as old as the retention are still returned, as they are in
+    ///     time-ordered window stores
     DiskSegments(String name, long retentionMs, long segmentMs, Supplied.Order order, boolean showsLast) {
         this.layout = segmentMs + " " + order;
         this.shownMs = showsLast ? retentionMs : retentionMs - 1;
@@ -82,7 +82,7 @@ final class DiskSegments implements DiskDatabases {
     private void resume(StateStoreContext context, String[] found, StoreRecovery recovery) {
         if (!openAll(found, recovery) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) deleteAll();
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
-            // The reason goes last, so that it is found again if the process ends meanwhile.
+            // Untrusted segments are deleted last, so that the wipe is repeated if the process crashes in between.
             segments.values().stream().sorted(Comparator.comparing(DiskBase::isUncertain)).toList()
                     .forEach(DiskBase::destroy);
             segments.clear();
@@ -94,7 +94,7 @@ final class DiskSegments implements DiskDatabases {
         }
     }
 
-    /// Opens those of the databases that begin where a segment does.
+    /// Opens the databases whose start times are aligned with the segment interval.
     ///
     /// @return false if a database was made for another interval or order, so that its entries would not be found
     private boolean openAll(String[] found, StoreRecovery recovery) {
@@ -134,19 +134,19 @@ final class DiskSegments implements DiskDatabases {
         return name + "." + id * segmentMs;
     }
 
-    /// The first time that is not too old.
+    /// Returns the earliest time that is within the retention.
     long live() {
         return (CommittedReads.areAsked() ? committedMs : observedMs) - shownMs;
     }
 
-    /// Moves the store's time on.
+    /// Advances the store's observed stream time.
     void observe(long time) {
         if (time > observedMs) observedMs = time;
     }
 
-    /// Moves the store's time on, and gives up databases that nobody may read any more.
+    /// Advances the store's observed stream time, and expires the segments that are out of retention.
     ///
-    /// @return the database for entries of this time; null if they are too old
+    /// @return the segment for this time, created if necessary; null if it has expired
     DiskBase at(long time) {
         observe(time);
         long oldest = Math.floorDiv(observedMs - retentionMs, segmentMs);
@@ -168,7 +168,8 @@ final class DiskSegments implements DiskDatabases {
         return segment;
     }
 
-    /// One commit may cover years of a topic's history, so only what an earlier commit wrote waits for the next one.
+    /// Expires a segment. One with committed data is kept until the next commit. A newer one is deleted right away,
+    /// because a single commit interval can cover years of a topic's history.
     private void expire(long id) {
         DiskBase segment = segments.get(id);
         expired.put(id, segment);
@@ -177,7 +178,7 @@ final class DiskSegments implements DiskDatabases {
         if (!DiskRules.hasCommits(context) || isNew && !segment.hasOpenIterators()) expired.remove(id).destroy();
     }
 
-    /// The last time that the last database is for; -1 if there is none.
+    /// Returns the end time of the newest segment, or -1 if there is none.
     long latest() {
         return segments.isEmpty() ? -1 : Times.sum(segments.lastKey() * segmentMs, segmentMs - 1);
     }
@@ -246,7 +247,7 @@ final class DiskSegments implements DiskDatabases {
         for (DiskBase each : segments.values()) each.discard();
     }
 
-    /// By their stretch of time, with those that are about to go.
+    /// Returns all segments by id, including expired ones that the next commit deletes.
     private NavigableMap<Long, DiskBase> all() {
         NavigableMap<Long, DiskBase> all = new TreeMap<>(segments);
         all.putAll(expired);
@@ -281,8 +282,8 @@ final class DiskSegments implements DiskDatabases {
         return directory.toPath();
     }
 
-    /// Commits go on meanwhile. A database that is made after the last look has only what came after the first
-    /// offset of the snapshot, and one that is deleted meanwhile only what has expired.
+    /// Snapshots the segments while commits continue. That is safe: a segment created after the last pass holds only
+    /// records after the snapshot's lowest offset, and a segment deleted meanwhile held only expired ones.
     @Override
     public void snapshot(Path to) {
         try {
@@ -307,7 +308,7 @@ final class DiskSegments implements DiskDatabases {
         if (!isOpen) throw new InvalidStateStoreException("Store " + name + " is currently closed");
     }
 
-    /// The largest offset that all know; null if there is no database.
+    /// Returns the lowest saved offset among the segments, or null if there are none or one has no offset.
     @Override
     public Long committedOffset(TopicPartition changelog) {
         Long least = null;
@@ -336,7 +337,7 @@ final class DiskSegments implements DiskDatabases {
             try {
                 how.accept(each);
             } catch (RuntimeException failure) {
-                // The other databases would stay locked for as long as the process lives.
+                // Keep closing the other segments, which would otherwise stay locked until the process exits.
                 if (first == null) first = failure;
             }
         }

@@ -11,8 +11,7 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 
-/// Sessions of bytes, on disk, in a database for their stretch of time: by `key, i64 end,
-/// i64 start`, or as in [TimeFirst].
+/// A segmented session bytes store in RocksDB. Keys are `key, i64 end, i64 start`, or time-ordered as in [TimeFirst].
 final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore {
     private final Supplied.Sessions traits;
     private final boolean byTime;
@@ -75,12 +74,12 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
                 byTime ? TimeFirst.session(session) : SessionKey.of(session).get());
     }
 
-    /// A time after which it has nothing.
+    /// Returns an upper bound for the end times of the stored sessions.
     long latest() {
         return segments.latest();
     }
 
-    /// Whether a session that ended then is not too old to be found.
+    /// Whether a session with this end time is still within the retention.
     boolean shows(long end) {
         return end >= segments.live();
     }
@@ -163,7 +162,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
         if (byTime) {
-            // Sessions that close are given on however far time has jumped.
+            // Skip the retention check, so that closed sessions are emitted even after stream time has jumped.
             long from = Math.max(earliestSessionEndTime, 0);
             return new Mapped<>(segments.range(from, latestSessionEndTime, TimeFirst.from(from),
                     TimeFirst.after(latestSessionEndTime), false), TimeFirst::session,

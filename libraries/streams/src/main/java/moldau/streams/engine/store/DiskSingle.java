@@ -20,7 +20,7 @@ final class DiskSingle implements DiskDatabases {
     private DiskBase base;
     private volatile boolean isOpen;
 
-    /// @param fits whether the entries of a database lie where the store looks for them
+    /// @param fits tests whether an existing database has the layout that the store expects
     DiskSingle(String name, Predicate<DiskBase> fits) {
         this.name = name;
         this.fits = fits;

@@ -7,8 +7,8 @@ import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.SessionStore;
 import moldau.streams.state.WindowStore;
 
-/// Stores in RocksDB, which programs add themselves if they want state larger than memory. Only
-/// classes whose name begins with `Disk` know of it.
+/// Creates RocksDB stores. RocksDB is an optional dependency, so its use is confined to the `Disk` classes and their
+/// helpers.
 final class DiskStores {
     private DiskStores() {}
 

@@ -4,13 +4,13 @@ import java.util.Collection;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
 
-/// How values are changed on their way to a database and back. A program may build a store with timestamps or headers
-/// on a supplier whose databases keep less: what these cannot keep is dropped, and comes back as -1 or no headers.
+/// Converts values between a store's format and its database's. An application may build a store with timestamps or
+/// headers on a supplier that lacks them. They are then dropped on write, and read back as -1 and empty headers.
 ///
-/// @param kept by the database
-/// @param shown to the layers above
+/// @param kept the format in the database
+/// @param shown the format of the outer store layers
 record DiskValues(ValueLayout kept, ValueLayout shown) {
-    /// The bytes stay as they are.
+    /// Returns the identity conversion.
     static DiskValues unchanged(ValueLayout kept) {
         return new DiskValues(kept, kept);
     }
@@ -25,12 +25,12 @@ record DiskValues(ValueLayout kept, ValueLayout shown) {
         return kept != shown;
     }
 
-    /// Null stays null.
+    /// Converts a value to the database's format. Null stays null.
     byte[] written(byte[] value) {
         return areChanged() ? kept.stored(shown.value(value), shown.timestamp(value, -1), null) : value;
     }
 
-    /// Null stays null.
+    /// Converts a value from the database's format. Null stays null.
     byte[] read(byte[] value) {
         return areChanged() ? shown.stored(kept.value(value), kept.timestamp(value, -1), null) : value;
     }

@@ -18,16 +18,16 @@ import moldau.streams.state.VersionedBytesStore;
 import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.VersionedRecord;
 
-/// What keys were over time, on disk, in `<task>/rocksdb/<store>`. The latest version of a key is
-/// `i64 -1, key` -> `i64 begin, value`; older ones are in a [VersionRow] for the stretch of time in which
-/// they ended: `i64 end / interval, key`.
+/// A versioned bytes store in RocksDB, in `<task>/rocksdb/<store>`. The latest version of a key is stored as
+/// `i64 -1, key` -> `i64 begin, value`. Older versions are in a [VersionRow] of the time segment in which their
+/// validity ended, under `i64 end / interval, key`.
 final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     private static final long LATEST = -1;
 
     private final long historyMs;
     private final long segmentMs;
     private final DiskSingle database;
-    /// Stretches of time that have rows.
+    /// The ids of the time segments that have rows.
     private final ConcurrentSkipListSet<Long> segments = new ConcurrentSkipListSet<>();
     private final DiskLifecycle lifecycle;
     private DiskBase base;
@@ -54,14 +54,14 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
                 put(Bytes.wrap(key), value, timestampMs));
     }
 
-    /// The interval follows from the history retention, which a program may have changed.
+    /// Whether existing rows use the current segment interval, which changes if the application changes the retention.
     private boolean hasSameInterval(DiskBase found) {
         return firstRowEnds(found).entrySet().stream().allMatch(each -> each.getValue() / segmentMs == each.getKey());
     }
 
-    /// Jumps from each stretch of time to the next one that has a row.
+    /// Finds the non-empty segments by seeking from each to the next.
     ///
-    /// @return when the first row of each ends
+    /// @return the end time of each segment's first row, by segment id
     private static Map<Long, Long> firstRowEnds(DiskBase found) {
         Map<Long, Long> ends = new HashMap<>();
         for (long from = 0; ; ) {
@@ -137,7 +137,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         write(segment, key, new VersionRow(end, versions));
     }
 
-    /// Remembers that there is no value from a time on, if no row says so yet.
+    /// Records a tombstone at this time, unless the key's newest row already ends there.
     private void endNothing(Bytes key, long time) {
         VersionRow newest = newest(key);
         if (newest == null || newest.end() != time) {
@@ -153,7 +153,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         return null;
     }
 
-    /// There is no latest version: the key is new, or was deleted at the end of its newest row.
+    /// Puts a version for a key without a latest version: the key is new, or was deleted at the end of its newest row.
     private long putAfterGap(Bytes key, byte[] value, long timestamp) {
         VersionRow newest = newest(key);
         if (newest != null && timestamp < newest.end()) {
@@ -168,10 +168,10 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         return VersionedKeyValueStore.PUT_RETURN_CODE_VALID_TO_UNDEFINED;
     }
 
-    /// Puts a version between others: the one before ends now, and it ends where the next begins.
-    /// Rare, so that all rows are read and those that changed are written.
+    /// Inserts an out-of-order version, which ends the previous version and is valid until the next. This is rare, so
+    /// it simply reads and rewrites all of the key's rows.
     ///
-    /// @param last when the history that rows have ends
+    /// @param last the time at which the history in the key's rows ends
     private long putBefore(Bytes key, byte[] value, long timestamp, long last) {
         SortedMap<Long, byte[]> versions = new TreeMap<>();
         for (long segment : segments) {
@@ -200,7 +200,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         return validTo;
     }
 
-    /// Deletes rows that nobody may ask for any more.
+    /// Deletes the segments that are older than the history retention.
     private void dropOldRows() {
         long oldest = Math.floorDiv(observedMs - historyMs, segmentMs);
         while (!segments.isEmpty() && segments.first() < oldest) {
@@ -232,8 +232,8 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
         return null;
     }
 
-    /// All versions of a key that were valid at some moment between both times, oldest first. Of a time before
-    /// the history only the latest version is known.
+    /// Returns the versions of a key that were valid at any time in the range, oldest first. For a range before the
+    /// history retention, only the latest version is considered.
     List<VersionedRecord<byte[]>> versions(Bytes key, long from, long to) {
         List<VersionedRecord<byte[]>> found = new ArrayList<>();
         for (long segment : to < observedMs - historyMs ? Set.<Long>of() : segments) {

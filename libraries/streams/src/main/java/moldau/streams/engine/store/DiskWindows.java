@@ -10,8 +10,8 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// Windows of bytes, on disk, in a database for their stretch of time: by `key, i64 start,
-/// i32 counter`, or as in [TimeFirst].
+/// A segmented window bytes store in RocksDB. Keys are `key, i64 start, i32 counter`, or time-ordered as in
+/// [TimeFirst].
 final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     private final Supplied.Windows traits;
     private final boolean byTime;
@@ -45,7 +45,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
                 (segment, each) -> put(segment, Bytes.wrap(each.key), each.value)));
     }
 
-    /// @param logged the key that changelogs have
+    /// @param logged the key in the changelog's format
     private void put(DiskBase segment, Bytes logged, byte[] value) {
         if (!byTime) {
             segment.put(logged.get(), value);
@@ -62,7 +62,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
         if (traits.retainDuplicates()) {
-            // It counts every call, as the changelog's keys do. An entry that is restored again then replaces itself.
+            // Count every call, as the changelog's keys do, so that restoring an entry again overwrites it.
             counter = counter + 1 & Integer.MAX_VALUE;
             if (value == null) return;
         }
@@ -74,7 +74,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
         }
     }
 
-    /// A time after which it has nothing.
+    /// Returns an upper bound for the start times of the stored windows.
     long latest() {
         return segments.latest();
     }
@@ -115,7 +115,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
         KeyValueIterator<Bytes, byte[]> found = segments.range(from, timeTo,
                 WindowKey.of(key, from, 0).get(),
                 WindowKey.of(key, timeTo, Integer.MAX_VALUE).get(), backwards);
-        // Longer keys may lie between.
+        // Filter by length, because longer keys with the same prefix can sort into the range.
         return new Starts<>(new Mapped<>(
                 new Only<>(found, each -> each.get().length == length),
                 each -> WindowKey.start(each.get()), value -> value));

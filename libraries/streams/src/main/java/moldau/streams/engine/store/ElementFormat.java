@@ -10,7 +10,7 @@ import moldau.streams.state.AggregationWithHeaders;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
-/// Makes a store's elements bytes and back: the value alone, or with its timestamp and headers.
+/// Serializes and deserializes a store's elements: the value alone, or with its timestamp and headers.
 ///
 /// @param <E> the elements: values, [ValueAndTimestamp]s, or [ValueTimestampHeaders]s
 /// @param <V> the values in them
@@ -25,7 +25,7 @@ abstract sealed class ElementFormat<E, V> {
         this.given = serde;
     }
 
-    /// The serde is the application's if none was given.
+    /// Resolves the value serde, which is the application's default if none was given.
     void init(StoreContext context, String store) {
         chooseSerde(Defaults.of(context), store, context.changelog(store));
     }
@@ -45,17 +45,17 @@ abstract sealed class ElementFormat<E, V> {
 
     abstract ValueLayout layout();
 
-    /// The value in stored bytes.
+    /// Deserializes only the value of a stored element.
     V value(byte[] stored) {
         if (stored == null) return null;
         return layout().hasHeaders() ? value(stored, HeaderBytes.read(stored))
                 : deserializer.deserialize(topic, layout().value(stored));
     }
 
-    /// The headers that the key of stored bytes is read with.
+    /// Returns the headers with which to deserialize an entry's key.
     ///
-    /// @param ofDelete those of the change, which count if it left no bytes
-    /// @return null for stores that keep none
+    /// @param ofDelete the record's headers, which are used if the entry is a delete
+    /// @return null for stores without headers
     Headers headers(byte[] stored, Headers ofDelete) {
         if (!layout().hasHeaders()) return null;
         return stored == null ? ofDelete : HeaderBytes.read(stored);
@@ -83,17 +83,17 @@ abstract sealed class ElementFormat<E, V> {
         return value == null ? null : serializer.serialize(topic, headers, value);
     }
 
-    /// For any thread: a value as topics have it.
+    /// Serializes a value without the current record's headers, so that any thread can call it.
     byte[] bytes(V value) {
         return value == null ? null : serializer.serialize(topic, value);
     }
 
-    /// A value as topics have it.
+    /// Deserializes the value of a changelog record.
     V logged(byte[] bytes) {
         return deserializer.deserialize(topic, bytes);
     }
 
-    /// Values and nothing else.
+    /// The format of plain values, without timestamps or headers.
     static final class Plain<V> extends ElementFormat<V, V> {
         Plain(Serde<V> serde) {
             super(serde);

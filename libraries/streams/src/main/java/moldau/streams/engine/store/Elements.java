@@ -4,8 +4,7 @@ import moldau.streams.state.AggregationWithHeaders;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
-/// What readers of another kind see of a store's elements: a timestamped store can be read as one
-/// of plain values.
+/// Converts a store's elements to the form that a query expects, such as plain values from a timestamped store.
 public enum Elements {
     VALUES {
         @Override

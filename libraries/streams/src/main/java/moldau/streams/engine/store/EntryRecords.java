@@ -6,7 +6,7 @@ import moldau.streams.processor.api.ReadOnlyRecord;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.ReadOnlyRecordIterator;
 
-/// Entries as records, for queries that ask for all of them.
+/// Iterates over store entries as records with key, value, timestamp and headers, for the queries that return headers.
 final class EntryRecords<K, V, B> implements ReadOnlyRecordIterator<K, V> {
     private final KeyValueIterator<B, byte[]> inner;
     private final Function<KeyValue<B, byte[]>, ReadOnlyRecord<K, V>> record;

@@ -6,8 +6,8 @@ import moldau.client.common.header.Headers;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Entries of a store that keeps headers. A key is read with the headers that lie beside its value, so that looking
-/// at the next key takes the whole entry.
+/// A deserializing iterator for stores with headers. Deserializing a key needs the headers that are stored with its
+/// value, so `peekNextKey` reads the whole entry.
 final class HeadedEntries<B, K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<B, byte[]> inner;
     private final BiFunction<B, Headers, K> key;

@@ -6,8 +6,8 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Bytes to values, in memory: a hash map, and the keys in order once somebody has asked for a range.
-/// One thread writes, others may read.
+/// An in-memory map with byte keys: a hash map, plus a sorted key index that is built on the first range query. One
+/// thread writes; others may read.
 final class Index<V> {
     private final ConcurrentHashMap<Bytes, V> byHash = new ConcurrentHashMap<>();
     private SortedKeys sorted;
@@ -39,8 +39,8 @@ final class Index<V> {
         sorted = null;
     }
 
-    /// The keys that lie between both now. As in Kafka Streams, each comes with the value that it has when the iterator
-    /// gets to it, and is left out if it has been deleted by then.
+    /// Iterates over the keys that are in the range now. As in Kafka Streams, each key has the value at the time the
+    /// iterator reaches it, and is skipped if it has been deleted by then.
     ///
     /// @param from included; null is no bound
     /// @param to null is no bound

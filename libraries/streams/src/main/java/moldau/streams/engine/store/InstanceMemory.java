@@ -8,10 +8,10 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.metrics.InstanceMetrics;
 
-/// Shares memory out among the threads of an instance, and shows what they hold. Settings of single uses count for
-/// the instance. The bound of all counts for the process, so its instances share that.
+/// Divides memory among an instance's threads, and reports their usage as metrics. Limits such as the cache size apply
+/// per instance. `moldau.state.memory.max.bytes` applies to the whole process, so its instances share it.
 public final class InstanceMemory {
-    /// Those with a bound that have threads. Its monitor guards the sharing out.
+    /// The instances that have a memory limit and running threads. This list's monitor guards dividing the memory.
     private static final List<InstanceMemory> BOUNDED = new ArrayList<>();
 
     private final StreamsConfig config;
@@ -23,7 +23,7 @@ public final class InstanceMemory {
         this.shares = MemoryShares.of(config.originals());
     }
 
-    /// What changes that wait for a commit may take of the heap, in all tasks of an instance together.
+    /// Returns the heap limit for the uncommitted writes of all of an instance's tasks together.
     public static long uncommittedBytesMax(StreamsConfig config) {
         long asked = config.settings().get(StreamsSettings.STATESTORE_UNCOMMITTED_MAX_BYTES);
         return Math.min(MemoryShares.of(config.originals()).uncommitted(),
@@ -55,7 +55,7 @@ public final class InstanceMemory {
             each.cache.bound(shares.caches() / sharing);
             each.uncommittedBytesMax =
                     Math.min(uncommittedBytesMax(config) / threads.size(), shares.uncommitted() / sharing);
-            // The other half is for what is fetched ahead.
+            // Task queues get half of the input memory. The other half is for the consumer's prefetched data.
             each.waitingBytesMax = shares.input() / 2 / sharing;
         }
     }

@@ -12,8 +12,7 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
-/// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
-/// to the store below.
+/// The caching and change-logging layer of a key-value store. Either part can be disabled.
 final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final KeyValueStore<Bytes, byte[]> inner;
     private final ValueLayout layout;

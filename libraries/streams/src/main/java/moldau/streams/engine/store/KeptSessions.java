@@ -14,8 +14,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionBytesStoreSupplier;
 import moldau.streams.state.SessionStore;
 
-/// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
-/// to the store below.
+/// The caching and change-logging layer of a session store. Either part can be disabled.
 final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final SessionStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
@@ -78,8 +77,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
                 isAbsentBelow(sessionKey) ? CachedEntries.Below.ABSENT : CachedEntries.Below.UNKNOWN);
     }
 
-    /// Of a session that the cache does not have. Each record replaces its key's session by a longer one, and those
-    /// that nobody below has heard of need not wait to be deleted there.
+    /// Whether an uncached session is known to be absent from the inner store. Each record replaces its key's session
+    /// with a longer one, and a session that exists only in the cache can be dropped without a tombstone.
     private boolean isAbsentBelow(Windowed<Bytes> session) {
         long end = session.window().end();
         if (inner instanceof MemorySessions) {
@@ -89,19 +88,19 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
                 && (held().hasAllFrom(end) || areAll(held().sessions(session.key()), end));
     }
 
-    /// Whether these, of one key, have the note that they are all that end then or later.
+    /// Whether a key's cached sessions include the marker that they are complete for end times from `from` on.
     private static boolean areAll(List<CachedEntries.Session> sessions, long from) {
         return !sessions.isEmpty() && sessions.getFirst().end() == SessionKey.ALL
                 && Longs.at(sessions.getFirst().value(), 0) <= from;
     }
 
-    /// Whether the store below still shows what ended then.
+    /// Whether the inner store is on disk and still retains sessions with this end time.
     private boolean isShown(long end) {
         return inner instanceof DiskSessions disk && disk.shows(end);
     }
 
-    /// Has the cache know all sessions of a key that end then or later: to look below costs more than all else that
-    /// is done for a record, so it is done once for as long as the cache has the key.
+    /// Loads all of a key's sessions that end at or after `earliestEnd` into the cache. A range scan of the inner store
+    /// costs more than the rest of a record's processing, so it is done only once while the key stays cached.
     private void copy(Bytes key, long earliestEnd) {
         try (var below = inner.findSessions(key, earliestEnd, Long.MAX_VALUE)) {
             while (below.hasNext()) {
@@ -114,7 +113,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
         held().copy(Bytes.wrap(SessionKey.ofAll(key.get(), key.get().length)), from);
     }
 
-    /// The sessions of a key, from the cache alone; null if it cannot have them all.
+    /// Serves a key's sessions from the cache, and loads them first if needed. Returns null if the cache has no room.
     private KeyValueIterator<Windowed<Bytes>, byte[]> cached(DiskSessions disk, Bytes key, long earliestEnd,
             long latestStart) {
         List<CachedEntries.Session> sessions = held().sessions(key);
@@ -224,8 +223,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
                 && (keyTo == null || session.key().compareTo(keyTo) <= 0);
     }
 
-    /// One key's sessions: those held back lie together. The cache is read first, here and below: a change that goes
-    /// on meanwhile is in the store by then.
+    /// Merges one key's cached and stored sessions. As in all merges here, the cache is read first, so that an entry
+    /// that is flushed concurrently is found in the inner store.
     private KeyValueIterator<Windowed<Bytes>, byte[]> one(
             Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored, Bytes key, long earliestEnd,
             long latestStart, boolean backwards) {

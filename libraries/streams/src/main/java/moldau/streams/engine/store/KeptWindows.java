@@ -13,8 +13,7 @@ import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
-/// to the store below.
+/// The caching and change-logging layer of a window store. Either part can be disabled.
 final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final WindowStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
@@ -29,7 +28,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
         this.layout = layout;
         this.traits = traits;
         this.logging = build.loggingEnabled();
-        // Entries that never replace each other gain nothing from waiting.
+        // A store that retains duplicates never overwrites an entry, so a cache would not help.
         boolean caching = build.caching() && !traits.retainDuplicates();
         this.lifecycle = new KeptLifecycle(inner, layout, caching ? CachedEntries.Keyed.WINDOWS : null, this::drained);
     }
@@ -62,7 +61,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
         if (!logging) return;
         if (traits.retainDuplicates()) counter = counter + 1 & Integer.MAX_VALUE;
         byte[] windowKey = WindowKey.of(key, start, counter).get();
-        // The records of a join come back from the changelog with the headers that they had.
+        // A join's store holds input records, so its changelog keeps their original headers.
         boolean isRecord = traits.retainDuplicates() && value != null && !layout.hasHeaders();
         StoreContext context = lifecycle.context();
         lifecycle.log(windowKey, value, layout.timestamp(value, context.timestamp()),
@@ -96,7 +95,8 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
         return merged(() -> inner.backwardFetch(key, timeFrom, timeTo), key, timeFrom, timeTo, true);
     }
 
-    /// The cache is read first, here and below: a change that goes on meanwhile is in the store by then.
+    /// Merges one key's cached and stored windows. As in all merges here, the cache is read first, so that an entry
+    /// that is flushed concurrently is found in the inner store.
     private WindowStoreIterator<byte[]> merged(Supplier<WindowStoreIterator<byte[]>> stored, Bytes key,
             long timeFrom, long timeTo, boolean backwards) {
         if (held() == null) return stored.get();
@@ -115,7 +115,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
             while (range.hasNext()) {
                 KeyValue<Bytes, byte[]> entry = range.next();
                 byte[] bytes = entry.key.get();
-                // Longer keys may lie between.
+                // Filter by length, because longer keys with the same prefix can sort into the range.
                 if (bytes.length == key.get().length + WindowKey.SUFFIX_BYTES) {
                     above.add(new KeyValue<>(WindowKey.start(bytes), entry.value));
                 }

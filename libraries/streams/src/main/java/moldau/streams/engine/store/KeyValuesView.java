@@ -8,7 +8,7 @@ import moldau.streams.state.QueryableStoreType;
 import moldau.streams.state.ReadOnlyKeyValueStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// A key-value store as programs read it from outside: all partitions that are here.
+/// The interactive-query view of a key-value store, across all its local partitions.
 public final class KeyValuesView<K, V> implements ReadOnlyKeyValueStore<K, V> {
     private final Partitions<ReadOnlyKeyValueStore<K, ?>> partitions;
     private final Elements elements;

@@ -8,7 +8,7 @@ import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
 
-/// Makes a store's keys bytes and back, with its own serde or the application's.
+/// Serializes and deserializes a store's keys, with its own serde or the application's default.
 final class Keys<K> {
     private final Serde<K> given;
     private Serializer<K> serializer;
@@ -18,7 +18,7 @@ final class Keys<K> {
 
     private Written last = new Written(null, null);
 
-    /// The bytes of a key that cannot change.
+    /// An immutable key with its serialized bytes.
     private record Written(Object key, Bytes bytes) {}
 
     Keys(Serde<K> given) {
@@ -39,7 +39,7 @@ final class Keys<K> {
 
     Bytes write(K key) {
         Objects.requireNonNull(key, "key is null");
-        // A record's key is looked up, and then written: once is enough.
+        // Reuse the last serialization, because a key is typically looked up and then written.
         Written known = last;
         if (known.key == key) return known.bytes;
         Bytes bytes = Bytes.wrap(serializer.serialize(topic, context.headers(), key));
@@ -47,7 +47,7 @@ final class Keys<K> {
         return bytes;
     }
 
-    /// For stores that keep the headers which a serializer adds: it is asked each time.
+    /// Serializes a key for a store with headers. The result is never reused, because the serializer may add headers.
     Bytes write(K key, Headers headers) {
         Objects.requireNonNull(key, "key is null");
         return Bytes.wrap(serializer.serialize(topic, headers, key));
@@ -57,12 +57,12 @@ final class Keys<K> {
         return serializer;
     }
 
-    /// For any thread: without the headers of the record that is being processed.
+    /// Serializes a key without the current record's headers, so that any thread can call it.
     byte[] bytes(K key) {
         return serializer.serialize(topic, key);
     }
 
-    /// @param key null is no bound
+    /// Serializes the bound of a range. Null stays null, and means that the range is open.
     Bytes bound(K key) {
         return key == null ? null : write(key);
     }

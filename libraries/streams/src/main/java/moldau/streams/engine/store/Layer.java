@@ -2,7 +2,7 @@ package moldau.streams.engine.store;
 
 import moldau.streams.processor.StateStore;
 
-/// A store around another one, which is asked for all that this one does not do itself.
+/// A store that wraps another store, and delegates to it by default.
 interface Layer extends DelegatingStore {
     StateStore inner();
 

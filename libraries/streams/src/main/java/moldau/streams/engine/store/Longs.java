@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// Numbers in arrays, the most significant byte first, as `ByteBuffer` has them, without one.
+/// Reads and writes big-endian numbers in byte arrays, without allocating a `ByteBuffer`.
 final class Longs {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);

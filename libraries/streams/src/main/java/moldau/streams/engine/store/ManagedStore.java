@@ -2,10 +2,10 @@ package moldau.streams.engine.store;
 
 import moldau.streams.processor.StateStore;
 
-/// What a task, its operators and its cache ask of the library's own stores, beyond what any store can do. A store
-/// without a cache or a disk has nothing to do for most of it.
+/// The operations that the library's own stores offer to tasks and operators, in addition to [StateStore]. Most are
+/// no-ops for a store without a cache or files.
 public interface ManagedStore extends StateStore {
-    /// Listens to the store's cache, from `init` on. One listener a store.
+    /// Sets the store's only flush listener. Processors call this in `init`.
     ///
     /// @param listener takes keys and values as this layer of the store has them
     /// @return false if there is no cache: then changes must be forwarded as they happen
@@ -13,18 +13,17 @@ public interface ManagedStore extends StateStore {
         return false;
     }
 
-    /// Lets held back changes go on.
+    /// Flushes the cache's dirty entries.
     ///
     /// @return false if there were none
     default boolean release() {
         return false;
     }
 
-    /// Drops held back changes, and gives back the thread's memory that they took.
+    /// Clears the cache without flushing it, and frees its memory.
     default void forget() {}
 
-    /// Closes the store without saying that its content is whole: what it has on disk may belong to work that was
-    /// never committed.
+    /// Closes the store without marking it as clean, because its files may contain uncommitted writes.
     default void abandon() {
         close();
     }

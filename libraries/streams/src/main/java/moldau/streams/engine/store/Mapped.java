@@ -4,7 +4,7 @@ import java.util.function.Function;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Another iterator's entries, changed one by one.
+/// An iterator that maps the keys and values of another.
 final class Mapped<A, B, K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<A, B> inner;
     private final Function<A, K> key;

@@ -14,7 +14,7 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.StoreBuilder;
 
-/// What the keys and values of a store mean to those who only have text, or the store's changelog.
+/// Converts a store's keys and values from and to text and changelog bytes, for queries over HTTP.
 ///
 /// @param <K> keys, without their windows
 /// @param <V> values, without their timestamps
@@ -23,22 +23,21 @@ public final class Meaning<K, V> {
     private final ElementFormat<?, V> format;
     private final Function<Bytes, Object> readKey;
 
-    /// @param readKey of the changelog: with its window where there is one
+    /// @param readKey deserializes a changelog key, including its window if it has one
     Meaning(Keys<K> keys, ElementFormat<?, V> format, Function<Bytes, Object> readKey) {
         this.keys = keys;
         this.format = format;
         this.readKey = readKey;
     }
 
-    /// @param store that is open
-    /// @return null if the library did not make it
+    /// Returns the codec of an open store, or null for a custom store.
     public static Meaning<?, ?> of(StateStore store) {
         return store instanceof TypedLifecycle.Store typed ? typed.lifecycle().meaning() : null;
     }
 
-    /// For an instance that may have no partition of the store.
+    /// Returns a store's codec without opening it, for an instance that may have none of its partitions.
     ///
-    /// @return null if the library did not make it
+    /// @return null for a custom store
     public static Meaning<?, ?> of(StoreBuilder<?> store, StreamsConfig config, String changelog) {
         if (!(store.build() instanceof TypedLifecycle.Store typed)) return null;
         return typed.lifecycle().meaning(new Defaults(
@@ -49,10 +48,9 @@ public final class Meaning<K, V> {
                 config.getString(StreamsConfig.APPLICATION_ID_CONFIG)), changelog);
     }
 
-    /// The key that stands for a text: a number for stores of numbers, and for all others what the text
-    /// is to their deserializer.
+    /// Parses a key from text. Numbers and UUIDs are parsed directly; other keys are deserialized from the UTF-8 bytes.
     ///
-    /// @throws RuntimeException if it is none
+    /// @throws RuntimeException if the text is not a valid key
     @SuppressWarnings("unchecked")
     public K key(String text) {
         Object key = switch (keys.serializer()) {
@@ -67,13 +65,13 @@ public final class Meaning<K, V> {
         return (K) key;
     }
 
-    /// A key as topics have it.
+    /// Serializes a key with the store's serde.
     @SuppressWarnings("unchecked")
     public byte[] keyBytes(Object key) {
         return keys.bytes((K) key);
     }
 
-    /// A value as topics have it.
+    /// Serializes a value with the store's serde.
     @SuppressWarnings("unchecked")
     public byte[] valueBytes(Object value) {
         return format.bytes((V) value);

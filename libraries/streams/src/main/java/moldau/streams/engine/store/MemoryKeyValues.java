@@ -10,7 +10,7 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
-/// Bytes to bytes, in memory.
+/// An in-memory key-value bytes store.
 final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final Index<byte[]> entries = new Index<>();
     private final MemoryLifecycle lifecycle;

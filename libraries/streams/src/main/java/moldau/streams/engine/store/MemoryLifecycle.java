@@ -47,7 +47,7 @@ final class MemoryLifecycle implements StateStore {
 
     @Override
     public void close() {
-        // A query that has missed entries must find the store closed afterwards.
+        // Mark the store closed first, so that a concurrent query that misses entries detects the close.
         isOpen = false;
         clear.run();
     }

@@ -13,7 +13,7 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 
-/// Sessions of bytes, in memory.
+/// An in-memory session bytes store.
 final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingStore {
     private final Timelines entries;
     private final MemoryLifecycle lifecycle;

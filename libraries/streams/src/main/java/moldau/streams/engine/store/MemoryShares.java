@@ -3,8 +3,8 @@ package moldau.streams.engine.store;
 import java.util.Map;
 import moldau.streams.StreamsSettings;
 
-/// How `moldau.state.memory.max.bytes` is shared out in a process. RocksDB has half of it, and more if the heap is
-/// smaller than the other half. Without a bound each share is the largest number.
+/// Divides `moldau.state.memory.max.bytes` among its uses in a process. RocksDB gets half, or more if the heap is
+/// smaller than the other half. Without a limit, each share is `Long.MAX_VALUE`.
 ///
 /// @param bytesMax below 0 if there is no bound
 public record MemoryShares(long bytesMax, long heapBytesMax) {
@@ -26,32 +26,32 @@ public record MemoryShares(long bytesMax, long heapBytesMax) {
         return isBounded() ? onHeap() / 8 * eighths : Long.MAX_VALUE;
     }
 
-    /// All that RocksDB takes.
+    /// Returns the share for RocksDB's native memory.
     long disk() {
         return isBounded() ? bytesMax - onHeap() : Long.MAX_VALUE;
     }
 
-    /// Caches of stores, and buffers of `suppress`.
+    /// Returns the share for store caches and suppression buffers.
     long caches() {
         return eighthsOnHeap(3);
     }
 
-    /// Changes that wait for their commit.
+    /// Returns the share for uncommitted store writes.
     public long uncommitted() {
         return eighthsOnHeap(2);
     }
 
-    /// What is read of changelogs and waits to be written as a file.
+    /// Returns the share for restored changelog records that are buffered for an SST file.
     long restoring() {
         return eighthsOnHeap(1);
     }
 
-    /// Records that are fetched, or wait for their task.
+    /// Returns the share for input records, whether prefetched or queued in tasks.
     public long input() {
         return eighthsOnHeap(1);
     }
 
-    /// Records that wait to be written.
+    /// Returns the share for the producers' buffers.
     public long output() {
         return eighthsOnHeap(1);
     }

@@ -12,7 +12,7 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// Windows of bytes, in memory.
+/// An in-memory window bytes store.
 final class MemoryWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     private final long windowSizeMs;
     private final boolean duplicates;

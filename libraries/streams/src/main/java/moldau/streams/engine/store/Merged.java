@@ -6,7 +6,7 @@ import java.util.NoSuchElementException;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// What a store has, with the changes above it that are held back. Both come in one order.
+/// An iterator that overlays a store's entries with cached or uncommitted writes. Both must have the same order.
 final class Merged<K> implements KeyValueIterator<K, byte[]> {
     private final KeyValueIterator<K, byte[]> stored;
     private final Iterator<KeyValue<K, byte[]>> held;
@@ -21,7 +21,7 @@ final class Merged<K> implements KeyValueIterator<K, byte[]> {
         this(stored, held, order, () -> { });
     }
 
-    /// @param onClose lets go of `held`
+    /// @param onClose releases the `held` iterator
     Merged(KeyValueIterator<K, byte[]> stored, Iterator<KeyValue<K, byte[]>> held, Comparator<K> order,
             Runnable onClose) {
         this.onClose = onClose;

@@ -6,8 +6,8 @@ import javax.management.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has the C library give freed memory back to the system. By itself it keeps, for each thread, the most that this has
-/// ever had: tens of megabytes for those that compile and those that compact.
+/// Makes the C library return freed memory to the operating system. Otherwise it retains each thread's peak usage,
+/// which is tens of megabytes for JIT compiler and RocksDB compaction threads.
 final class NativeTrim {
     private static final Logger LOG = LoggerFactory.getLogger(NativeTrim.class);
     private static final long INTERVAL_NANOS = 1_000_000_000;

@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Another iterator's entries whose keys are wanted.
+/// An iterator that filters another by key.
 final class Only<K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<K, V> inner;
     private final Predicate<K> wanted;

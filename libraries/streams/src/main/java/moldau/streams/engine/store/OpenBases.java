@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// there is none, as a program need not have that library.
 final class OpenBases {
     static final Set<DiskBase> ALL = ConcurrentHashMap.newKeySet();
-    /// Entries that wait in the [DiskLoad]s of all.
+    /// The bytes of restored entries that are buffered in all [DiskLoad]s.
     static final AtomicLong LOADING_BYTES = new AtomicLong();
 
     private OpenBases() {}
@@ -19,7 +19,8 @@ final class OpenBases {
         return bytes;
     }
 
-    /// Without caches that a program has given its stores.
+    /// Returns the memory of all blocks, indexes and filters, excluding block caches that the application has
+    /// configured.
     static long blockBytes() {
         long bytes = 0;
         DiskMemory shared = null;

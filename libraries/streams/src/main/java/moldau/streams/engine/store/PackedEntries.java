@@ -5,20 +5,21 @@ import static moldau.streams.engine.store.PackedPages.NOWHERE;
 import java.util.Arrays;
 import moldau.wire.Varint;
 
-/// Keys and values as bytes in a few large arrays, in the order in which they were last put. As objects, each entry
-/// would take three times the room, and every young collection would copy those that have come since the one before.
+/// A map that packs keys and values into a few large byte arrays, in the order of their last put. As objects, entries
+/// would need three times the memory, and each young garbage collection would copy the new ones.
 ///
 /// ```
 /// u8 marks, varint key's length, varint value's length + 1 (0: null), varint note's length, key, value, note
 /// ```
 ///
-/// An entry that is replaced or removed stays as waste, until it is the first or all are [compacted][#compact]. One
-/// entry is in hand at a time: the one that was last found, put or looked at. Not for several threads at once.
+/// A note is extra data of the caller. A replaced or removed entry occupies space until it is the oldest or the map is
+/// [compacted][#compact]. Accessors read the current entry, which is the one last found, put or visited. This class is
+/// not thread-safe.
 final class PackedEntries {
-    /// The other bits of the marks are the user's.
+    /// The flag of a removed or replaced entry. The other flag bits are free for the caller.
     private static final int GONE = 0x80;
     private static final long ODD = 0x9E3779B97F4A7C15L;
-    /// So that nobody can choose keys with one hash. No order depends on it.
+    /// A varying seed prevents deliberate hash collisions. No iteration order depends on it.
     private static final long SEED = System.nanoTime() * ODD;
 
     private final PackedPages pages = new PackedPages();
@@ -26,7 +27,7 @@ final class PackedEntries {
     private final int suffixBytes;
     private int last = NOWHERE;
     private long waste;
-    /// Of the entry in hand.
+    /// This field and the following ones describe the current entry.
     private int position;
     private byte[] page;
     private int start;
@@ -35,11 +36,12 @@ final class PackedEntries {
     private boolean hasValue;
     private int noteAt;
     private int end;
-    /// What the last search came to; -1 if to nothing.
+    /// The hash table slot that the last search found, or -1.
     private int slot = -1;
     private int hash;
 
-    /// @param suffixBytes keys that differ only in so many of their last bytes are relatives, and found together
+    /// @param suffixBytes how many trailing key bytes are not hashed, so that [#findRelative] can find all keys that
+    ///     differ only in them
     PackedEntries(int suffixBytes) {
         this.suffixBytes = suffixBytes;
     }
@@ -48,7 +50,7 @@ final class PackedEntries {
         return slots.count();
     }
 
-    /// What all take, with the waste.
+    /// Returns the memory in use, including that of removed entries.
     long bytes() {
         return pages.bytes() + (long) slots.count() * PackedSlots.SLOT_BYTES;
     }
@@ -74,7 +76,7 @@ final class PackedEntries {
         return bits * ODD ^ Math.unsignedMultiplyHigh(bits, ODD);
     }
 
-    /// Takes the entry of a key in hand.
+    /// Moves the cursor to the entry of a key.
     ///
     /// @return false if there is none
     boolean find(byte[] key) {
@@ -86,7 +88,7 @@ final class PackedEntries {
         return false;
     }
 
-    /// Takes in hand the first, or the next, of the entries whose keys are this and a suffix. They have no order.
+    /// Moves the cursor to the first or next entry whose key is `prefix` plus a suffix, in no particular order.
     ///
     /// @return false if there is none
     boolean findRelative(byte[] prefix, boolean isFirst) {
@@ -98,7 +100,7 @@ final class PackedEntries {
         return false;
     }
 
-    /// Takes in hand what lies at a position.
+    /// Moves the cursor to the entry at a position.
     void look(int at) {
         position = at;
         page = pages.page(at);
@@ -129,7 +131,7 @@ final class PackedEntries {
         page[end++] = (byte) rest;
     }
 
-    /// Positions in the order of the entries, waste too; [PackedPages#NOWHERE] if there is none.
+    /// Returns the position of the oldest entry, which may be a removed one, or [PackedPages#NOWHERE].
     int first() {
         return pages.first();
     }
@@ -138,7 +140,7 @@ final class PackedEntries {
         return last;
     }
 
-    /// The position after the entry in hand.
+    /// Returns the position of the entry after the current one.
     int next() {
         return pages.after(position, end - start);
     }
@@ -147,7 +149,7 @@ final class PackedEntries {
         return position;
     }
 
-    /// Whether the entry in hand is waste.
+    /// Whether the current entry has been removed or replaced.
     boolean isGone() {
         return (page[start] & GONE) != 0;
     }
@@ -165,7 +167,7 @@ final class PackedEntries {
         return Arrays.copyOfRange(page, keyAt, valueAt);
     }
 
-    /// The number that begins so many bytes before the end of the key.
+    /// Reads the `long` that starts this many bytes before the end of the current key.
     long numberInKey(int bytesFromEnd) {
         return Longs.at(page, valueAt - bytesFromEnd);
     }
@@ -178,7 +180,7 @@ final class PackedEntries {
         return hasValue ? Arrays.copyOfRange(page, valueAt, noteAt) : null;
     }
 
-    /// Of the entry in hand, for those who read it where it lies: the array, and where its parts begin and end.
+    /// Returns the array that holds the current entry. With the offsets below, callers can read it without copying.
     byte[] page() {
         return page;
     }
@@ -199,10 +201,10 @@ final class PackedEntries {
         return end - noteAt;
     }
 
-    /// Puts the entry of the key that was just [looked for][#find], as the last of all.
+    /// Appends an entry for the key that was just passed to [#find], and replaces any existing entry.
     ///
-    /// @param value null is a value, too
-    /// @param mayOverwrite whether it may take the place of the one it replaces, if that is the last
+    /// @param value may be null, which is stored as such
+    /// @param mayOverwrite whether the replaced entry may be overwritten in place if it is the last one
     void put(byte[] key, byte[] value, byte[] note, int noteLength, int marks, boolean mayOverwrite) {
         int valueLength = value == null ? -1 : value.length;
         int length = length(key.length, valueLength, noteLength);
@@ -225,7 +227,7 @@ final class PackedEntries {
                 + Math.max(0, valueLength) + noteLength;
     }
 
-    /// Writes the head of the last entry, and has it in hand.
+    /// Writes the header of the last entry, and moves the cursor to it.
     private void begin(int marks, int keyLength, int valueLength, int noteLength) {
         page = pages.page(last);
         end = PackedPages.place(last);
@@ -246,13 +248,13 @@ final class PackedEntries {
         return slots.of(hash(page, keyAt, valueAt - suffixBytes), position);
     }
 
-    /// Makes waste of the entry in hand.
+    /// Removes the current entry. Its bytes are reclaimed later.
     void remove() {
         slots.remove(slotInHand());
         abandon();
     }
 
-    /// Gives back the room of the first entry, which is in hand and waste.
+    /// Reclaims the bytes of the first entry, which must be the current entry and already removed.
     void giveBack() {
         assert position == first() && isGone() : "only waste at the beginning can be given back";
         if (position == last) last = NOWHERE;
@@ -260,10 +262,10 @@ final class PackedEntries {
         pages.giveBack(end - start);
     }
 
-    /// Gives back all waste. Entries keep their order, and get other positions.
+    /// Reclaims the bytes of all removed entries. The others keep their order, but change their positions.
     ///
-    /// @param noted the mark of entries that keep their notes
-    /// @return the position of the first of those
+    /// @param noted the flag of the entries that keep their notes; other notes are dropped
+    /// @return the position of the first entry with that flag
     int compact(int noted) {
         int firstNoted = NOWHERE;
         int until = last;

@@ -4,12 +4,12 @@ import static moldau.streams.engine.store.PackedPages.NOWHERE;
 
 import java.util.Arrays;
 
-/// Puts [PackedEntries] in order by the first bytes in which their keys differ. With the number of the entry in their
-/// last bits these are numbers, which are sorted many times as fast as keys.
+/// Sorts [PackedEntries] approximately. It packs each key's first bytes after the common prefix and the entry's index
+/// into a `long`, which sorts many times faster than keys do.
 final class PackedOrder {
     private PackedOrder() {}
 
-    /// The positions of all entries. Keys that agree in five or six more bytes than all do have no order.
+    /// Returns the positions of all entries, sorted by only the first five or six key bytes after the common prefix.
     static int[] nearlySorted(PackedEntries entries) {
         int[] positions = new int[entries.count()];
         byte[] first = null;

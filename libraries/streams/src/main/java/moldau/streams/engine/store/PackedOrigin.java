@@ -8,18 +8,18 @@ import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.processor.RecordContext;
 import moldau.wire.Varint;
 
-/// The record that caused a change, as the note of its entry in a cache, and read back from that. Numbers are zigzag
-/// varints, and a length of -1 is null:
+/// Serializes the record context of a dirty cache entry, and reads it back. Numbers are zigzag varints, and a length of
+/// -1 means null:
 ///
 /// ```
 /// topic's number, partition, offset, timestamp, length and raw key, length and raw value, length and headers
 /// ```
 final class PackedOrigin implements RecordContext {
     private static final int NUMBERS_BYTES_MAX = 7 * 10;
-    /// A larger buffer is not kept for the next note.
+    /// A buffer that has grown beyond this size is not reused.
     private static final int KEPT_BYTES_MAX = 16 << 10;
 
-    /// Those of the task; null stands for no input record.
+    /// The input topics seen so far, which are serialized by index. Null means that there was no input record.
     private final List<String> topics = new ArrayList<>();
     private byte[] written = HeaderBytes.NOTHING;
     private int at;
@@ -31,7 +31,7 @@ final class PackedOrigin implements RecordContext {
     private byte[] rawValue;
     private Headers headers;
 
-    /// @return how many bytes of [#written] the note has
+    /// Serializes a record context into [#written], and returns its length.
     int write(RecordContext origin) {
         byte[] itsHeaders = origin.headers() == null || origin.headers().toArray().length == 0 ? null
                 : HeaderBytes.of(origin.headers());
@@ -75,7 +75,7 @@ final class PackedOrigin implements RecordContext {
         at += bytes.length;
     }
 
-    /// Is the origin that a note has, until the next call.
+    /// Deserializes a record context. The result is this object, so it is valid only until the next call.
     RecordContext read(byte[] page, int noteAt) {
         at = noteAt;
         topic = topics.get((int) number(page));

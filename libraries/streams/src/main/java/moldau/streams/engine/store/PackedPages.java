@@ -3,24 +3,23 @@ package moldau.streams.engine.store;
 import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 
-/// A queue of bytes in pages: room is taken at its end, and given back at its beginning. A position is the number of
-/// a page and a place in it; it stays valid until it is given back.
+/// A paged FIFO allocator: bytes are allocated at the tail and freed at the head. A position combines a page number and
+/// an offset in that page, and stays valid until its bytes are freed.
 final class PackedPages {
     static final int NOWHERE = 0;
     private static final int PAGE_BITS = 15;
     private static final int PAGE_BYTES = 1 << PAGE_BITS;
     private static final int PAGE_BYTES_MIN = 256;
-    /// All numbers that a position has room for.
+    /// The number of pages that a position can address.
     private static final int PAGES_MAX = 1 << Integer.SIZE - PAGE_BITS;
     private static final int SPARES_MAX = 256;
-    /// Pages that wait to be used again, in the whole process: a new one is copied by each young collection until it
-    /// has become old.
+    /// A process-wide pool of free pages. Each young garbage collection would copy a new page until it is promoted.
     private static final ArrayBlockingQueue<byte[]> SPARES = new ArrayBlockingQueue<>(SPARES_MAX);
 
-    /// By number, from 1.
+    /// The pages by page number, which starts at 1.
     private Page[] pages = new Page[4];
     private int numbersUsed;
-    /// Pages that were given back, for their numbers.
+    /// The list of freed pages, whose numbers are reused.
     private Page free;
     private int count;
     private Page first;
@@ -39,7 +38,7 @@ final class PackedPages {
         }
     }
 
-    /// What is taken. Pages are an eighth of that at most, so little more is allocated.
+    /// Returns the bytes in use. A new page is normally at most an eighth of that, so little memory is unused.
     long bytes() {
         return bytes;
     }
@@ -65,7 +64,7 @@ final class PackedPages {
         return first == null ? NOWHERE : position(first, firstAt);
     }
 
-    /// What follows so many bytes that were taken at a position.
+    /// Returns the position that follows an allocation of this length, or [#NOWHERE].
     int after(int position, int length) {
         Page page = pages[position >>> PAGE_BITS];
         if (place(position) + length < page.end) return position + length;
@@ -80,7 +79,7 @@ final class PackedPages {
         return position;
     }
 
-    /// Makes what was taken last longer or shorter, where it is.
+    /// Resizes the last allocation in place.
     ///
     /// @return false if its page does not allow that
     boolean retake(int position, int length) {
@@ -120,7 +119,7 @@ final class PackedPages {
         return pages[numbersUsed];
     }
 
-    /// Gives back what was taken first.
+    /// Frees the oldest allocation.
     void giveBack(int length) {
         firstAt += length;
         bytes -= length;

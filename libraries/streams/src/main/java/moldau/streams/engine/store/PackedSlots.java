@@ -1,9 +1,9 @@
 package moldau.streams.engine.store;
 
-/// Where the entries of a [PackedEntries] lie, by the hashes of their keys: a table with linear probing, each slot a
-/// hash and a position in one number.
+/// The hash index of a [PackedEntries]. It uses linear probing, and each slot packs a hash and a position into a
+/// `long`.
 final class PackedSlots {
-    /// What an entry takes of the table, on average.
+    /// The average size of the table per entry.
     static final int SLOT_BYTES = 16;
     private static final int SLOTS_MIN = 8;
 
@@ -19,7 +19,7 @@ final class PackedSlots {
         return from(hash, hash);
     }
 
-    /// The next one after a slot.
+    /// Returns the next slot with this hash after `slot`, or -1.
     int next(int hash, int slot) {
         return from(hash, slot + 1);
     }
@@ -32,7 +32,7 @@ final class PackedSlots {
         return -1;
     }
 
-    /// The slot of an entry that is there.
+    /// Returns the slot of an entry, which must exist.
     int of(int hash, int position) {
         int slot = first(hash);
         while (position(slot) != position) slot = next(hash, slot);
@@ -67,7 +67,7 @@ final class PackedSlots {
         slots[slot] = content;
     }
 
-    /// Those behind it move up, so that no search ends at the gap.
+    /// Empties a slot and shifts later entries back, so that no probe sequence ends at the gap.
     void remove(int slot) {
         int mask = slots.length - 1;
         int gap = slot;

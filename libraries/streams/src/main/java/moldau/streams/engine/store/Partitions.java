@@ -10,16 +10,16 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// All partitions of a store that are here, found anew for each question: they come and go.
+/// The local partitions of a store. They are looked up for each query, because rebalances move them.
 ///
-/// @param <S> how each of them is read
+/// @param <S> the read-only interface of each partition
 record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreType<?> type) {
     @SuppressWarnings("unchecked")
     List<S> all() {
         return (List<S>) provider.stores(name, type);
     }
 
-    /// The first answer that is not null.
+    /// Queries the partitions in turn, and returns the first result that is not null.
     <R> R first(Function<S, R> ask) {
         for (S store : all()) {
             R answer = ask.apply(store);
@@ -29,7 +29,7 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
         return null;
     }
 
-    /// All answers, one partition after the other.
+    /// Concatenates the results of all partitions.
     <K, V> KeyValueIterator<K, V> chained(
             Function<S, KeyValueIterator<K, ?>> ask, Elements elements) {
         List<Supplier<KeyValueIterator<K, V>>> parts = new ArrayList<>();
@@ -43,7 +43,7 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
         return new Chained<>(parts);
     }
 
-    /// Called after a partition has been read.
+    /// Throws if a partition has been closed. Call it after a read, which may then have missed entries.
     void mustBeOpen(S partition) {
         if (partition instanceof StateStore store) WhileOpen.check(store);
     }

@@ -11,8 +11,8 @@ final class Ranges {
 
     private Ranges() {}
 
-    /// Whether nothing can lie between both keys. That is no error, as the order of bytes is not
-    /// always that of the keys: negative numbers come last.
+    /// Whether `from` sorts after `to`. That is not an error, because byte order can differ from the keys' natural
+    /// order: negative numbers sort last.
     static boolean isEmpty(Bytes from, Bytes to) {
         if (from == null || to == null || from.compareTo(to) <= 0) return false;
         LOG.warn("The range is empty, because its first key sorts after its last key as bytes. Either the keys are"
@@ -20,7 +20,8 @@ final class Ranges {
         return true;
     }
 
-    /// Sliding windows ask for such a range with each record, so it must not cost a look at the other keys.
+    /// Whether a range covers exactly one key. Sliding windows fetch such a range for each record, so it has a fast
+    /// path.
     static boolean isOneKey(Bytes from, Bytes to) {
         return from != null && from.equals(to);
     }

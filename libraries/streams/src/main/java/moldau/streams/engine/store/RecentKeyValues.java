@@ -15,8 +15,8 @@ import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
-/// Bytes to bytes, in memory, at most so many: the one that was not used for longest goes. It goes
-/// from the changelog, too.
+/// An in-memory LRU key-value bytes store with a maximum number of entries. Evicted keys are also deleted from the
+/// changelog.
 final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final LinkedHashMap<Bytes, byte[]> entries;
     private final MemoryLifecycle lifecycle;
@@ -36,7 +36,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
         };
     }
 
-    /// @param listener is told keys that had to go
+    /// @param listener called with each evicted key
     void onForgotten(Consumer<Bytes> listener) {
         forgotten = listener;
     }
@@ -116,7 +116,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
         return range(from, Ranges.after(from), false, false);
     }
 
-    /// A sorted copy, as the entries lie in the order of their use. To be listed is no use.
+    /// Iterates over a sorted copy, because the map is in access order. Iterating does not count as an access.
     private synchronized KeyValueIterator<Bytes, byte[]> range(
             Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         if (Ranges.isEmpty(from, to)) return new StoreEntries<>(Collections.emptyIterator());

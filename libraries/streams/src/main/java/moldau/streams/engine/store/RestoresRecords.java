@@ -4,7 +4,7 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.processor.StateRestoreCallback;
 
-/// Takes a changelog's records whole, for stores that keep more of them than the value.
+/// A restore callback that also receives each changelog record's timestamp and headers.
 public interface RestoresRecords extends StateRestoreCallback {
     /// @param value null deletes
     void restore(byte[] key, byte[] value, long timestampMs, Headers headers);

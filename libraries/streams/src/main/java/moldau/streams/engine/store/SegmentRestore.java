@@ -21,7 +21,7 @@ public final class SegmentRestore implements BatchingStateRestoreCallback {
         this.put = put;
     }
 
-    /// Takes the key of a changelog record that will be restored later.
+    /// Advances the store's stream time to that of a changelog key that will be restored later.
     public void expect(byte[] key) {
         segments.observe(timeOfKey.applyAsLong(key));
     }

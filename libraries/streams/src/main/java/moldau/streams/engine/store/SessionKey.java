@@ -8,14 +8,14 @@ import moldau.streams.kstream.internals.SessionWindow;
 /// A session's key as changelogs and caches have it: `key, i64 end, i64 start`.
 final class SessionKey {
     static final int SUFFIX_BYTES = 16;
-    /// Stands for end and start in the key of no session.
+    /// The start and end time in the marker key that [#ofAll] returns, which no real session has.
     static final long ALL = -1;
 
     private SessionKey() {}
 
-    /// The key under which a cache notes what it knows of all sessions of a key.
+    /// Returns the marker key under which a cache records that it holds all sessions of a key.
     ///
-    /// @param keyLength of the bytes, which may be those of a session
+    /// @param keyLength the length of the plain key within `key`, which may have a session suffix
     static byte[] ofAll(byte[] key, int keyLength) {
         byte[] bytes = Arrays.copyOf(key, keyLength + SUFFIX_BYTES);
         Arrays.fill(bytes, keyLength, bytes.length, (byte) ALL);

@@ -9,7 +9,7 @@ import moldau.streams.state.QueryableStoreType;
 import moldau.streams.state.ReadOnlySessionStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// A session store as programs read it from outside: all partitions that are here.
+/// The interactive-query view of a session store, across all its local partitions.
 public final class SessionsView<K, V> implements ReadOnlySessionStore<K, V> {
     private final Partitions<ReadOnlySessionStore<K, ?>> partitions;
     private final Elements elements;

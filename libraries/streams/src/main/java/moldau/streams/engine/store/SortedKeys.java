@@ -16,10 +16,10 @@ import moldau.client.common.utils.Bytes;
 ///
 /// The owner must hold its lock for every call, also of a walk.
 final class SortedKeys {
-    /// Each change looks at all walks that have no copy yet, and a program may never close its iterators.
+    /// Limits the iterators that have not copied their keys. Each write checks them all, and they may never be closed.
     private static final int LIVE_WALKS_MAX = 32;
 
-    /// Its iterators survive changes behind them.
+    /// A skip list is used because its iterators tolerate concurrent modification.
     private final NavigableSet<Bytes> keys = new ConcurrentSkipListSet<>();
     private final List<Walk> live = new ArrayList<>();
 
@@ -56,7 +56,7 @@ final class SortedKeys {
         private final Bytes end;
         private final Comparator<Bytes> order;
         private Iterator<Bytes> rest;
-        /// It is read ahead, so that no change up to this key concerns the walk. Null at the end.
+        /// The next key, or null at the end. It is read ahead, so changes up to this key do not affect the iteration.
         private Bytes next;
 
         private Walk(Iterator<Bytes> keys, Bytes end, boolean backwards) {

@@ -4,7 +4,7 @@ import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStoreIterator;
 
-/// Any entries by time as those of a window store.
+/// Adapts an iterator that is keyed by window start to [WindowStoreIterator].
 record Starts<V>(KeyValueIterator<Long, V> inner) implements WindowStoreIterator<V> {
     @Override
     public boolean hasNext() {

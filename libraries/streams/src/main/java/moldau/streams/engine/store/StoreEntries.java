@@ -5,7 +5,7 @@ import java.util.Map;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// A store's iterator over what a plain one gives.
+/// Adapts a plain iterator to [KeyValueIterator].
 final class StoreEntries<K, V> implements KeyValueIterator<K, V> {
     private final Iterator<KeyValue<K, V>> inner;
     private KeyValue<K, V> next;

@@ -4,37 +4,37 @@ import java.nio.file.Path;
 import java.util.Map;
 import moldau.client.TopicPartition;
 
-/// The files of a store on disk, as its task sees them. They have what a changelog has up to an offset, and that
-/// offset: changes wait in memory until the task says that the changelog has them, too.
+/// A task's handle on the files of a persistent store. They hold the changelog's data up to an offset, and that offset.
+/// Writes are buffered in memory until the task confirms that they are in the changelog.
 public interface StoreFiles {
-    /// Of the heap, for changes that wait.
+    /// Returns the heap size of the buffered writes.
     long uncommittedBytes();
 
-    /// Writes the changes that wait, and how far in its changelog the store is with them, in one step.
+    /// Atomically writes the buffered changes and their changelog offsets.
     void commit(Map<TopicPartition, Long> changelogOffsets);
 
-    /// As [#commit], after records of the changelog were put back. It may be put off while many more follow.
+    /// Commits after a batch of changelog records was restored. The commit may be deferred during a bulk restore.
     void restored(Map<TopicPartition, Long> changelogOffsets);
 
-    /// Drops the changes that wait.
+    /// Drops the buffered uncommitted writes.
     void discard();
 
-    /// False if changes were too many to wait, so that the files have some that are not committed.
+    /// Returns false if the write buffer has overflowed, so that the files contain uncommitted writes.
     boolean hasOnlyCommitted();
 
-    /// Tasks wait while the store closes, so it is to leave in the log what it would move to files of their own.
+    /// Makes closing skip the memtable flush and rely on the write-ahead log, because tasks are waiting for the close.
     void hurry();
 
     /// Reads all table files and compares their checksums. Callable from any thread.
     ///
-    /// @throws CorruptStoreException which the task hears of, too
+    /// @throws CorruptStoreException if a checksum is wrong; the task is notified too
     void verify();
 
-    /// Where all its files are, and no others.
+    /// Returns the directory that contains exactly this store's files.
     Path directory();
 
-    /// Makes a directory that can take the place of [#directory], as of a commit. Its large files are links, so it
-    /// takes little time and room. Callable from any thread.
+    /// Creates a copy of [#directory] as of a commit. Large files are hard links, so this needs little time and space.
+    /// Callable from any thread.
     ///
     /// @param to must not exist
     /// @throws moldau.streams.errors.InvalidStateStoreException if the store is closed

@@ -6,17 +6,17 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 
-/// A store's position in the input topics, noted at each change. Most changes come from the
-/// partition of the one before, so that only a number moves; other threads may read.
+/// A store's position in its input topics, updated on each write. Consecutive writes usually come from the same
+/// partition, so only one offset field changes. Other threads may read it.
 ///
-/// Whoever changes a store holds this monitor until the position has moved too, so that a [PositionedRead] finds both
-/// or neither. It is taken before the monitor of the store's cache.
+/// A writer holds this monitor while it updates both the store and the position, so that a [PositionedRead] sees both
+/// or neither. Lock it before the monitor of the store's cache.
 public final class StorePosition {
     private static final String VERSION_HEADER = "v";
     private static final String POSITION_HEADER = "c";
 
     private final Position position = Position.emptyPosition();
-    /// Null of a store that keeps nothing apart.
+    /// The position at the last commit. Null for a store that does not buffer uncommitted writes.
     private Position committed;
     private String topic;
     private int partition;
@@ -32,7 +32,7 @@ public final class StorePosition {
         };
     }
 
-    /// @param topic null if no input record is at work: then nothing moves
+    /// @param topic null if there is no current input record, in which case the position does not change
     public void note(String topic, int partition, long offset) {
         if (topic == null) return;
         if (!topic.equals(this.topic) || partition != this.partition) {
@@ -47,13 +47,13 @@ public final class StorePosition {
         }
     }
 
-    /// Has the position move when the store is restored, too.
+    /// Registers this position with the task, so that restoration advances it too.
     void follow(StateStoreContext context, String store) {
         if (context instanceof StoreContext own) own.restoresPosition(store, this);
     }
 
-    /// The headers of a changelog's record, with the position that the store has by it. They are Kafka's: `v` has the
-    /// version, `c` the position.
+    /// Adds the store's position to a changelog record's headers, as Kafka does: `v` is the version and `c` the
+    /// position.
     ///
     /// @param headers null if it has none of its own
     public Headers stamp(Headers headers) {
@@ -61,7 +61,7 @@ public final class StorePosition {
         return stamped.add(VERSION_HEADER, new byte[] {0}).add(POSITION_HEADER, DiskPosition.write(position(), false));
     }
 
-    /// Moves on to what a record of the changelog says, and takes that out of its headers.
+    /// Advances to the position in a changelog record's headers, and removes those headers.
     public void restore(Headers headers) {
         var stamp = headers.lastHeader(POSITION_HEADER);
         if (stamp == null || headers.lastHeader(VERSION_HEADER) == null) return;
@@ -79,7 +79,7 @@ public final class StorePosition {
         return position.copy();
     }
 
-    /// A store on disk has written what it has up to there.
+    /// Records the position up to which a persistent store has committed.
     synchronized void committed(Position position) {
         committed = position;
     }

@@ -10,7 +10,7 @@ import moldau.streams.state.VersionedBytesStoreSupplier;
 import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
 
-/// Makers of the innermost stores, with what is known of them before.
+/// The built-in suppliers of bytes stores.
 public final class Supplied {
     private Supplied() {}
 
@@ -26,16 +26,16 @@ public final class Supplied {
         }
     }
 
-    /// In which order a store on disk keeps its windows: by key, unless all that close at a time
-    /// are asked for. Then some operators need those of one key, too. The names are written to disk.
+    /// The key order of a persistent window or session store. It is by key, or by time for emit-on-close, with an
+    /// additional key index for the operators that need one. The constants' names are written to disk.
     public enum Order {
         BY_KEY, BY_TIME, BY_TIME_AND_KEY
     }
 
-    /// Key-value stores.
+    /// Supplies key-value stores.
     public record KeyValues(String name, Place place, ValueLayout layout)
             implements KeyValueBytesStoreSupplier {
-        /// This supplier, marked if its stores keep headers.
+        /// Returns this supplier, wrapped as a [HeadersBytesStoreSupplier] if its stores keep headers.
         public KeyValueBytesStoreSupplier marked() {
             return layout == ValueLayout.HEADERS ? new KeyValuesWithHeaders(this) : this;
         }
@@ -52,7 +52,7 @@ public final class Supplied {
         }
     }
 
-    /// Key-value stores that forget what was not used for long.
+    /// Supplies in-memory LRU key-value stores.
     public record Lately(String name, int entriesMax) implements KeyValueBytesStoreSupplier {
         @Override
         public KeyValueStore<Bytes, byte[]> get() {
@@ -65,7 +65,7 @@ public final class Supplied {
         }
     }
 
-    /// Key-value stores with history.
+    /// Supplies versioned key-value stores.
     public record Versions(String name, long historyRetentionMs, long segmentIntervalMs)
             implements VersionedBytesStoreSupplier {
         @Override
@@ -79,11 +79,11 @@ public final class Supplied {
         }
     }
 
-    /// Window stores.
+    /// Supplies window stores.
     public record Windows(String name, Place place, ValueLayout layout, long retentionPeriod,
             long windowSize, boolean retainDuplicates, Order order)
             implements WindowBytesStoreSupplier {
-        /// This supplier, marked if its stores keep headers.
+        /// Returns this supplier, wrapped as a [HeadersBytesStoreSupplier] if its stores keep headers.
         public WindowBytesStoreSupplier marked() {
             return layout == ValueLayout.HEADERS ? new WindowsWithHeaders(this) : this;
         }
@@ -106,10 +106,10 @@ public final class Supplied {
         }
     }
 
-    /// Session stores.
+    /// Supplies session stores.
     public record Sessions(String name, Place place, ValueLayout layout, long retentionPeriod,
             Order order) implements SessionBytesStoreSupplier {
-        /// This supplier, marked if its stores keep headers.
+        /// Returns this supplier, wrapped as a [HeadersBytesStoreSupplier] if its stores keep headers.
         public SessionBytesStoreSupplier marked() {
             return layout == ValueLayout.AGGREGATED ? new SessionsWithHeaders(this) : this;
         }

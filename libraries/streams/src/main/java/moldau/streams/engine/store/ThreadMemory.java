@@ -2,8 +2,8 @@ package moldau.streams.engine.store;
 
 import java.util.function.LongSupplier;
 
-/// What one thread of an application may hold, and does. [InstanceMemory] sets the limits and reads the figures; the
-/// thread does the reverse.
+/// The memory limits and usage of one stream thread. [InstanceMemory] sets the limits and reads the usage; the thread
+/// reads the limits and reports the usage.
 public final class ThreadMemory {
     final Cache cache = new Cache(0);
     volatile long uncommittedBytesMax = Long.MAX_VALUE;
@@ -12,7 +12,7 @@ public final class ThreadMemory {
     volatile long waitingBytes;
     final LongSupplier outputBytes;
 
-    /// @param outputBytes what its producer holds; asked by any thread
+    /// @param outputBytes supplies the bytes in the producer's buffer; called from any thread
     public ThreadMemory(LongSupplier outputBytes) {
         this.outputBytes = outputBytes;
     }
@@ -21,17 +21,18 @@ public final class ThreadMemory {
         return cache;
     }
 
-    /// Of changes that wait for a commit.
+    /// Returns the thread's limit for uncommitted store writes.
     public long uncommittedBytesMax() {
         return uncommittedBytesMax;
     }
 
-    /// Whether so many records wait in its tasks that only partitions without any are to be read on.
+    /// Whether the tasks' queues exceed their memory limit, so that only partitions with empty queues should be
+    /// fetched.
     public boolean hasEnoughInput() {
         return waitingBytes > waitingBytesMax;
     }
 
-    /// @param waiting records in its tasks
+    /// Reports the bytes of the thread's uncommitted writes and queued input records.
     public void holds(long uncommitted, long waiting) {
         uncommittedBytes = uncommitted;
         waitingBytes = waiting;

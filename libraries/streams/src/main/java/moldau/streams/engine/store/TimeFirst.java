@@ -5,7 +5,7 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.SessionWindow;
 
-/// Keys of stores whose windows are asked for by time, as those that close are:
+/// The key formats of time-ordered stores, which emit-on-close scans by time:
 ///
 /// ```
 /// i8 0, i64 start, key, i32 counter      a window
@@ -50,14 +50,14 @@ final class TimeFirst {
                 new SessionWindow(Longs.at(bytes, 9), Longs.at(bytes, 1)));
     }
 
-    /// The first key of a time, or the end of those before it.
+    /// Returns a bound that sorts before all keys with this time, and after all earlier ones.
     static byte[] from(long time) {
         byte[] bytes = new byte[WINDOW_HEAD];
         Longs.put(bytes, 1, time);
         return bytes;
     }
 
-    /// Past the last key of a time.
+    /// Returns a bound that sorts after all keys with this time.
     static byte[] after(long time) {
         return time == Long.MAX_VALUE ? new byte[] {1} : from(time + 1);
     }
@@ -69,7 +69,7 @@ final class TimeFirst {
         return bytes;
     }
 
-    /// The key that changelogs have, of an index entry.
+    /// Extracts the changelog key from an index key.
     static byte[] logged(Bytes index) {
         return Arrays.copyOfRange(index.get(), 1, index.get().length);
     }

@@ -1,17 +1,17 @@
 package moldau.streams.engine.store;
 
-/// A key of [Timelines] with its entries. Most keys of a large store have one, which lies here without any array; a
-/// [Timeline] is made when the second comes.
+/// A key of [Timelines] with its entries. Most keys of a large store have a single entry, which is stored inline; a
+/// [Timeline] is allocated for the second.
 final class TimedKey {
     private static final Timeline.Part NOTHING = new Timeline.Part(new long[0], new long[0], new byte[0][]);
 
     final byte[] bytes;
     final int hash;
 
-    /// The next key in the same place of [TimedKeys].
+    /// The next key in the same hash chain of [TimedKeys].
     TimedKey next;
 
-    /// The bucket that the key was last noted in.
+    /// The time bucket to which the key was last added.
     long bucket = Long.MIN_VALUE;
 
     private long first;
@@ -54,14 +54,14 @@ final class TimedKey {
         }
     }
 
-    /// The entries whose first number lies between both, both included.
+    /// Returns the entries whose time (`first`) is in the inclusive range.
     Timeline.Part part(long firstFrom, long firstTo) {
         if (many != null) return many.part(firstFrom, firstTo);
         return hasBetween(firstFrom, firstTo)
                 ? new Timeline.Part(new long[] {first}, new long[] {second}, new byte[][] {value}) : NOTHING;
     }
 
-    /// Forgets entries whose first number is smaller.
+    /// Removes the entries whose time is before `live`.
     void trim(long live) {
         if (many != null) many.trim(live);
         else if (first < live) value = null;

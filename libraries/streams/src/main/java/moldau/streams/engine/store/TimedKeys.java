@@ -3,15 +3,16 @@ package moldau.streams.engine.store;
 import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 
-/// A hash table whose keys are its own links, which saves two objects for each of what may be millions.
+/// An intrusive hash table: each key is its own chain node. That saves two objects per key, of which there may be
+/// millions.
 final class TimedKeys {
-    /// Keys come from outside, so nobody may be able to tell which of them share a place.
+    /// A random seed prevents deliberate hash collisions, because keys come from untrusted input.
     private final long seed = ThreadLocalRandom.current().nextLong();
 
     private TimedKey[] places = new TimedKey[16];
     private int size;
 
-    /// Null if it is not there.
+    /// Returns the key with these bytes, or null.
     TimedKey find(byte[] bytes) {
         return find(bytes, hash(bytes));
     }
@@ -32,7 +33,7 @@ final class TimedKeys {
         return key;
     }
 
-    /// Does nothing if it has gone already.
+    /// Removes a key, if it is still in the table.
     void remove(TimedKey gone) {
         int place = gone.hash & places.length - 1;
         TimedKey before = null;

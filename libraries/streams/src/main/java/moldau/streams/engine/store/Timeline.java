@@ -2,15 +2,15 @@ package moldau.streams.engine.store;
 
 import java.util.Arrays;
 
-/// One key's entries by two numbers: the time a window begins and a counter, or the times a session
-/// ends and begins. Sorted arrays, since entries mostly come in the order of time.
+/// One key's entries, sorted by a pair `(first, second)`: window start and counter, or session end and start. It uses
+/// sorted arrays, because entries mostly arrive in time order.
 final class Timeline {
     private long[] firsts = new long[2];
     private long[] seconds = new long[2];
     private byte[][] values = new byte[2][];
     private int from;
     private int to;
-    /// Entries as they were when they were asked for, oldest first.
+    /// A copy of a range of entries, oldest first.
     record Part(long[] firsts, long[] seconds, byte[][] values) {}
 
     boolean isEmpty() {
@@ -22,7 +22,7 @@ final class Timeline {
         return isAt(index, first, second) ? values[index] : null;
     }
 
-    /// Whether there is an entry whose first number lies between both, both included.
+    /// Whether any entry's time (`first`) is in the inclusive range.
     boolean hasBetween(long firstFrom, long firstTo) {
         int index = find(firstFrom, Long.MIN_VALUE);
         return index < to && firsts[index] <= firstTo;
@@ -39,7 +39,7 @@ final class Timeline {
         }
     }
 
-    /// The entries whose first number lies between both, both included.
+    /// Returns the entries whose time (`first`) is in the inclusive range.
     Part part(long firstFrom, long firstTo) {
         int start = find(firstFrom, Long.MIN_VALUE);
         int end = firstTo == Long.MAX_VALUE ? to : find(firstTo + 1, Long.MIN_VALUE);
@@ -48,7 +48,7 @@ final class Timeline {
                 Arrays.copyOfRange(seconds, start, last), Arrays.copyOfRange(values, start, last));
     }
 
-    /// Forgets entries whose first number is smaller.
+    /// Removes the entries whose time is before `first`.
     void trim(long first) {
         int start = find(first, Long.MIN_VALUE);
         Arrays.fill(values, from, start, null);
@@ -102,7 +102,7 @@ final class Timeline {
         System.arraycopy(values, start, values, target, count);
     }
 
-    /// Moves the entries to the front: of longer arrays if these are more than half full.
+    /// Moves the entries to the front of the arrays, and doubles the arrays if they are more than half full.
     private void makeRoom() {
         int size = to - from;
         int capacity = size * 2 > firsts.length ? firsts.length * 2 : firsts.length;

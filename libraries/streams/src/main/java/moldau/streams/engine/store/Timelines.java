@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.client.common.utils.Bytes;
 
-/// Entries by key and time, in memory, as long as they are young enough. Keys are also noted in buckets of time, to
-/// find what is in a stretch of time and what has grown old. A key stays until its last bucket goes.
+/// The entries of an in-memory window or session store, by key and time. Keys are also indexed in time buckets, for
+/// time-range scans and for expiry. A key stays until its last bucket expires.
 ///
-/// The task's thread writes, others may read: all hold the lock.
+/// The task's thread writes and others may read, all under this object's monitor.
 final class Timelines {
     private static final int BUCKETS = 64;
 
@@ -20,7 +20,7 @@ final class Timelines {
     private final long bucketMs;
     private volatile long observedMs = -1;
 
-    /// @param first the time that entries are kept by
+    /// @param first the window start or session end, by which the entry expires
     record Entry(byte[] bytes, long first, long second, byte[] value) {
         static final Comparator<Entry> ORDER = Comparator.comparingLong(Entry::first)
                 .thenComparing(Entry::bytes, Arrays::compareUnsigned).thenComparingLong(Entry::second);
@@ -35,7 +35,7 @@ final class Timelines {
         this.bucketMs = Math.max(1, retentionMs / BUCKETS);
     }
 
-    /// The first time that is not too old.
+    /// Returns the earliest time that is within the retention.
     private long live() {
         return observedMs - retentionMs + 1;
     }
@@ -44,7 +44,8 @@ final class Timelines {
         return Times.sum(bucket * bucketMs, bucketMs - 1);
     }
 
-    /// Moves the store's time on; then old entries are hidden, and soon forgotten.
+    /// Advances the store's observed stream time. Expired entries are hidden immediately, and removed with their
+    /// bucket.
     ///
     /// @return false if an entry of this time is too old
     boolean observe(long first) {
@@ -86,14 +87,14 @@ final class Timelines {
         return key == null ? null : key.part(Math.max(firstFrom, live()), firstTo);
     }
 
-    /// Entries of keys between both, in a stretch of time, by time and then by key.
+    /// Returns the entries in a key range and time range, sorted by time and then by key.
     ///
     /// @param keyFrom null is no bound
     /// @param keyTo null is no bound
     List<Entry> between(Bytes keyFrom, Bytes keyTo, long firstFrom, long firstTo) {
         List<Entry> found = unsorted(keyFrom, keyTo, firstFrom, firstTo);
         found.sort(Entry.ORDER);
-        // A key that left a bucket and came back is noted there twice.
+        // Remove duplicates, because a key that was deleted and put again can be listed twice in a bucket.
         int kept = 0;
         for (Entry entry : found) {
             if (kept == 0 || Entry.ORDER.compare(found.get(kept - 1), entry) != 0) found.set(kept++, entry);

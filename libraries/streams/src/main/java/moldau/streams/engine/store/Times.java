@@ -1,10 +1,11 @@
 package moldau.streams.engine.store;
 
-/// Sums of times. Programs say "for ever" by the largest number there is, which no sum may turn into the past.
+/// Saturating addition of times. Applications use `Long.MAX_VALUE` for "forever", which must not overflow into the
+/// past.
 public final class Times {
     private Times() {}
 
-    /// The sum, or the end of the range of numbers that it lies beyond.
+    /// Returns the sum, clamped to the range of `long`.
     public static long sum(long one, long other) {
         long sum = one + other;
         if (((one ^ sum) & (other ^ sum)) >= 0) return sum;

@@ -11,18 +11,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 
 /// Deletes directories with all that is in them, and makes their entries durable.
 public final class Trees {
-    /// Ends the name of a directory that is being deleted.
+    /// The name suffix of a directory that is being deleted.
     public static final String GOING = ".deleted";
 
     private Trees() {}
 
-    /// Leaves all of it or nothing under its name, whenever the process ends: some of a store's databases would be
-    /// taken for the whole.
+    /// Deletes a directory atomically, by renaming it first. After a crash, a partly deleted store would look complete.
     public static void deleteAtOnce(Path tree) throws IOException {
         deleteAtOnce(tree, tree.resolveSibling(tree.getFileName() + GOING));
     }
 
-    /// @param going what the tree is called meanwhile
+    /// @param going the temporary name of the directory during the deletion
     public static void deleteAtOnce(Path tree, Path going) throws IOException {
         delete(going);
         if (!Files.exists(tree)) return;
@@ -35,7 +34,7 @@ public final class Trees {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);
         } catch (IOException _) {
-            // Windows opens no directory, and keeps names safe by itself.
+            // Windows cannot open a directory, and makes directory entries durable by itself.
         }
     }
 

@@ -24,10 +24,10 @@ import moldau.streams.state.TimestampedKeyValueStoreWithHeaders;
 import moldau.streams.state.ValueAndTimestamp;
 import moldau.streams.state.ValueTimestampHeaders;
 
-/// A key-value store of objects over one of bytes.
+/// The serde layer of a key-value store, which wraps a bytes store.
 ///
-/// @param <E> what the store has for a key
-/// @param <V> the value in it
+/// @param <E> the stored element: the value, possibly with its timestamp and headers
+/// @param <V> the value
 class TypedKeyValues<K, E, V>
         implements KeyValueStore<K, E>, TypedLifecycle.Store {
     private final Keys<K> keys;

@@ -10,7 +10,7 @@ import moldau.streams.query.Query;
 import moldau.streams.query.QueryConfig;
 import moldau.streams.query.QueryResult;
 
-/// Opens the layer with the serdes, and deserializes for the cache's listener and for those who read the changelog.
+/// Initializes a store's serde layer, and deserializes entries for the cache's listener and for changelog readers.
 ///
 /// @param <S> the store of bytes below
 final class TypedLifecycle<S extends StateStore> implements Layer {
@@ -81,7 +81,7 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
         return new Meaning<>(keys, format, key -> readKey.apply(key, null));
     }
 
-    /// As [#meaning()], of a store that is never opened.
+    /// Returns the codec of a store that is never opened, whose serdes must therefore be resolved here.
     Meaning<?, ?> meaning(Defaults defaults, String changelog) {
         keys.chooseSerde(defaults, name(), changelog);
         format.chooseSerde(defaults, name(), changelog);

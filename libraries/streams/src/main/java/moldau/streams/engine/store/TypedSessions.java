@@ -12,10 +12,10 @@ import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 import moldau.streams.state.SessionStoreWithHeaders;
 
-/// A session store of objects over one of bytes.
+/// The serde layer of a session store, which wraps a bytes store.
 ///
-/// @param <E> what the store has for a session
-/// @param <V> the aggregate in it
+/// @param <E> the stored element: the aggregate, possibly with its headers
+/// @param <V> the aggregate
 class TypedSessions<K, E, V> implements SessionStore<K, E>, TypedLifecycle.Store {
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;

@@ -18,8 +18,7 @@ import moldau.streams.state.VersionedKeyValueStore;
 import moldau.streams.state.VersionedRecord;
 import moldau.streams.state.VersionedRecordIterator;
 
-/// A versioned store of objects over one of bytes. Its changes are never held back, as each is a
-/// version of its own.
+/// The serde and change-logging layer of a versioned store. It has no cache, because every write is a separate version.
 final class TypedVersions<K, V>
         implements VersionedKeyValueStore<K, V>, TypedLifecycle.Store {
     private final boolean logging;
@@ -44,7 +43,7 @@ final class TypedVersions<K, V>
         return lifecycle.timed();
     }
 
-    /// The bytes below take values and timestamps apart.
+    /// The layout is plain, because the inner store takes the timestamp as a separate argument.
     @Override
     public ValueLayout layout() {
         return ValueLayout.PLAIN;

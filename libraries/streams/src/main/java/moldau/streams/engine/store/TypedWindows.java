@@ -19,10 +19,10 @@ import moldau.streams.state.ValueTimestampHeaders;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
-/// A window store of objects over one of bytes.
+/// The serde layer of a window store, which wraps a bytes store.
 ///
-/// @param <E> what the store has for a window
-/// @param <V> the value in it
+/// @param <E> the stored element: the value, possibly with its timestamp and headers
+/// @param <V> the value
 class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
     private final long windowSizeMs;
     private final Keys<K> keys;
@@ -160,8 +160,8 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
         };
     }
 
-    /// Window queries answer with timestamps where the store has them; headers are for their own
-    /// queries. As in Kafka Streams, the supplier decides that: `Stores.persistentWindowStore` has none.
+    /// Converts a stored value for a window query: with its timestamp if the store has one, and never with headers. As
+    /// in Kafka Streams the supplier decides, so `Stores.persistentWindowStore` yields no timestamps.
     private Object answered(byte[] stored) {
         StateStore supplied = inner() instanceof Layer layer ? layer.inner() : inner();
         if (supplied instanceof DiskWindows disk && disk.isPlain()) return format.value(stored);

@@ -10,33 +10,34 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import org.rocksdb.RocksDBException;
 
-/// Changes of a database that wait for their commit. One thread writes; any may read.
+/// The buffer of a database's uncommitted writes. One thread writes; any thread may read.
 final class Uncommitted {
-    /// What a change takes in order beside its key and value, roughly.
+    /// The approximate heap overhead of an entry in the sorted map.
     private static final int CHANGE_BYTES = 112;
     private static final int WASTE_BYTES_MIN = 64 << 10;
 
-    /// The changes until somebody asks for a range: most stores are never asked for one.
+    /// Holds the writes, unsorted, until the first range query. Most stores never get one.
     private final PackedEntries packed = new PackedEntries(0);
-    /// The changes from then on; null before.
+    /// Holds the writes after the first range query. Null until then.
     private NavigableMap<Bytes, Change> changes;
-    /// How many ranges have been begun. Each shows what there was at its beginning, as those of the database do.
+    /// How many iterators have been opened. It versions the writes, so that each iterator sees a snapshot, as in
+    /// RocksDB.
     private long ranges;
     private long bytes;
     private long addedKeys;
 
-    /// @param value null deletes
-    /// @param ranges that had been begun before it
-    /// @param older what those show; null if that is up to the database
+    /// @param value null for a delete
+    /// @param ranges how many iterators had been opened before this write
+    /// @param older the version that those iterators see; null if they see the database's value
     record Change(byte[] value, long ranges, Change older) {}
 
-    /// Takes a change.
+    /// Receives one buffered write.
     interface Taker {
         /// @param value null deletes
         void take(byte[] key, byte[] value) throws RocksDBException;
     }
 
-    /// Null if the key has not been changed. The value is the caller's.
+    /// Returns a copy of the key's buffered write, or null if there is none.
     synchronized Change get(byte[] key) {
         if (bytes == 0 || CommittedReads.areAsked()) return null;
         if (changes == null) return packed.find(key) ? new Change(packed.value(), ranges, null) : null;
@@ -44,7 +45,7 @@ final class Uncommitted {
         return change == null ? null : new Change(copy(change.value), ranges, null);
     }
 
-    /// Programs may use their arrays again, as RocksDB lets them.
+    /// Copies an array, because applications may reuse theirs, as RocksDB allows.
     private static byte[] copy(byte[] bytes) {
         return bytes == null ? null : bytes.clone();
     }
@@ -78,13 +79,12 @@ final class Uncommitted {
         return bytes;
     }
 
-    /// By how many keys the database grows, if those that are put are new and those that are deleted are not.
+    /// Estimates the change in the number of keys, assuming that every put adds a key and every delete removes one.
     synchronized long addedKeys() {
         return CommittedReads.areAsked() ? 0 : addedKeys;
     }
 
-    /// Gives the last change of each key, nearly in the order of the keys: one that comes after the one before finds
-    /// its place in the database's memory at once.
+    /// Passes on the last write of each key, in approximate key order, which makes memtable inserts much cheaper.
     synchronized void giveTo(Taker taker) throws RocksDBException {
         if (changes != null) {
             for (Map.Entry<Bytes, Change> each : changes.entrySet()) {
@@ -98,7 +98,7 @@ final class Uncommitted {
         }
     }
 
-    /// Ranges that have been begun go on with what there was.
+    /// Empties the buffer. Open iterators keep their snapshot.
     synchronized void clear() {
         if (bytes == 0) return;
         packed.clear();
@@ -135,7 +135,7 @@ final class Uncommitted {
         packed.clear();
     }
 
-    /// Passes over what was changed after its beginning.
+    /// An iterator that ignores the writes made after it was opened.
     private static final class AsOf implements Iterator<KeyValue<Bytes, byte[]>> {
         private final Iterator<Map.Entry<Bytes, Change>> entries;
         private final long ranges;

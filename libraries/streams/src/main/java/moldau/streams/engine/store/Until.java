@@ -5,7 +5,7 @@ import java.util.function.Predicate;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Another iterator's entries as long as their keys are wanted; those that are not end it.
+/// An iterator that stops at the first key that does not match a predicate.
 final class Until<K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<K, V> inner;
     private final Predicate<K> wanted;

@@ -7,8 +7,8 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.state.HeadersBytesStore;
 import moldau.streams.state.TimestampedBytesStore;
 
-/// How a value lies in a store, beside what belongs to it. In changelogs there is only the value:
-/// timestamp and headers are the record's own.
+/// The binary format of a stored value. Changelogs hold only the plain value, and use the record's own timestamp and
+/// headers.
 ///
 /// ```
 /// PLAIN        value
@@ -20,7 +20,7 @@ public enum ValueLayout {
     PLAIN,
     TIMESTAMPED,
     HEADERS,
-    /// Sessions: their end is their time.
+    /// The format of sessions with headers. It has no timestamp, because the session's end serves as one.
     AGGREGATED;
 
     /// The value alone; null stays null.
@@ -44,7 +44,7 @@ public enum ValueLayout {
         return this == HEADERS || this == AGGREGATED;
     }
 
-    /// The headers of a change in the changelog: the value's own, and for a delete those of the record at work.
+    /// Returns the headers for a changelog record: the stored value's, or for a delete the current record's.
     ///
     /// @return null for stores that keep none
     Headers logged(byte[] stored, StoreContext context) {
@@ -52,7 +52,7 @@ public enum ValueLayout {
         return stored == null ? new RecordHeaders(context.headers()) : HeaderBytes.read(stored);
     }
 
-    /// @param otherwise for deletes, and for stores that keep none
+    /// @param otherwise the result for a delete, and for a layout without timestamps
     long timestamp(byte[] stored, long otherwise) {
         if (stored == null) return otherwise;
         return switch (this) {
@@ -62,7 +62,7 @@ public enum ValueLayout {
         };
     }
 
-    /// Makes a changelog's record what the store keeps; null stays null.
+    /// Encodes a value with its timestamp and headers in this layout. Null stays null.
     public byte[] stored(byte[] value, long timestamp, Headers headers) {
         if (value == null || this == PLAIN) return value;
         byte[] before = this == TIMESTAMPED ? HeaderBytes.NOTHING : HeaderBytes.of(headers);

@@ -18,7 +18,7 @@ import java.util.List;
 /// @param end when the newest version stopped to be valid
 /// @param versions oldest first
 record VersionRow(long end, List<Version> versions) {
-    /// @param value null if there was none from then on
+    /// @param value null for a tombstone
     record Version(long begin, byte[] value) {}
 
     private static final int HEAD_BYTES = 16;

@@ -5,10 +5,10 @@ import moldau.streams.errors.StateStoreMigratedException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.KeyValueIterator;
 
-/// The entries of a store that may close meanwhile. They then end with an exception, because a closed store in memory
-/// or with segments reads as an empty one.
+/// An iterator that throws at its end if the store has been closed meanwhile. A closed in-memory or segmented store
+/// appears empty, so the result would otherwise be silently incomplete.
 record WhileOpen<K, V>(StateStore store, KeyValueIterator<K, V> inner) implements KeyValueIterator<K, V> {
-    /// Call this after reading from a store.
+    /// Throws if the store has been closed. Call it after a read, which may then have missed entries.
     static void check(StateStore store) {
         if (!store.isOpen()) {
             throw new StateStoreMigratedException(

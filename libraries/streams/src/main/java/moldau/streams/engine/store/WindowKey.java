@@ -31,7 +31,8 @@ final class WindowKey {
         return Longs.intAt(bytes, bytes.length - 4);
     }
 
-    /// Windows of aggregates know their size; the end of the last one is the end of time.
+    /// Builds a windowed key from a start time and the window size. An end that would overflow becomes
+    /// `Long.MAX_VALUE`.
     static <K> Windowed<K> windowed(K key, long start, long sizeMs) {
         return new Windowed<>(key, TimeWindow.ofSize(start, Math.max(1, sizeMs)));
     }

@@ -6,8 +6,8 @@ import moldau.streams.kstream.Windowed;
 import moldau.streams.state.SessionBytesStoreSupplier;
 import moldau.streams.state.WindowBytesStoreSupplier;
 
-/// In which order stores give windows of many keys: memory by time; disks by segments of time and
-/// then by key, or by time if that is how they are laid out.
+/// The orders in which stores iterate over the windows of several keys. In-memory and time-ordered stores sort by time.
+/// Other persistent stores sort by segment and then by key.
 final class WindowOrders {
     private WindowOrders() {}
 

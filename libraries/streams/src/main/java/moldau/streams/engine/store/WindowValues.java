@@ -4,7 +4,7 @@ import java.util.NoSuchElementException;
 import moldau.streams.KeyValue;
 import moldau.streams.state.WindowStoreIterator;
 
-/// One key's windows, from arrays.
+/// An array-backed iterator over one key's windows.
 final class WindowValues implements WindowStoreIterator<byte[]> {
     static final WindowValues NONE = new WindowValues(new long[0], new byte[0][], false);
 

@@ -12,7 +12,7 @@ import moldau.streams.state.ReadOnlyWindowStore;
 import moldau.streams.state.WindowStoreIterator;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// A window store as programs read it from outside: all partitions that are here.
+/// The interactive-query view of a window store, across all its local partitions.
 public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
     private final Partitions<ReadOnlyWindowStore<K, ?>> partitions;
     private final Elements elements;
@@ -29,7 +29,7 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
         return elements.view(partitions.first(store -> store.fetch(key, time)));
     }
 
-    /// A key is in one partition: the first that has windows of it answers.
+    /// Returns the windows from the first partition that has any, because a key belongs to only one partition.
     private WindowStoreIterator<V> one(
             Function<ReadOnlyWindowStore<K, ?>, WindowStoreIterator<?>> ask) {
         for (ReadOnlyWindowStore<K, ?> store : partitions.all()) {

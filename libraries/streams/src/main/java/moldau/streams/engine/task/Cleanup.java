@@ -2,14 +2,14 @@ package moldau.streams.engine.task;
 
 import moldau.streams.errors.StreamsException;
 
-/// Steps of closing, all of which are taken whatever one of them throws. They call the program's code, which may throw
-/// errors and undeclared checked exceptions, too.
+/// Runs all steps of a cleanup even if some throw, and collects the failures. It catches `Throwable`, because
+/// application code may throw errors and undeclared checked exceptions.
 public final class Cleanup {
     private Throwable first;
 
     public Cleanup() {}
 
-    /// @param cause why things are closed; what fails is added to it
+    /// @param cause the failure that triggered the cleanup; further failures are added to it as suppressed
     public Cleanup(Throwable cause) {
         this.first = cause;
     }

@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What is committed beside an offset, as base64 of
+/// The metadata string that is committed with an offset. It is the Base64 encoding of:
 ///
 /// ```
 /// i8 version, i64 partition time (-1: unknown), [i32 count, {i32 length, key, i64 value}]
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 ///
 /// Version 1 has no map, and version 2 only if something is in it.
 ///
-/// @param notes numbers that operators keep, by name
+/// @param notes the processor metadata: named numbers that operators save across restarts
 record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
     private static final byte VERSION = 2;
     private static final CommittedText UNKNOWN = new CommittedText(-1, Map.of());
@@ -37,7 +37,7 @@ record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
         return Base64.getEncoder().encodeToString(bytes.toByteArray());
     }
 
-    /// A text that is empty or of somebody else says nothing; that is no error.
+    /// Parses commit metadata. Empty or foreign metadata is not an error, and yields an unknown partition time.
     static CommittedText read(String text) {
         if (text == null || text.isEmpty()) return UNKNOWN;
         try {

@@ -6,7 +6,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.processor.api.Record;
 import moldau.streams.processor.api.RecordMetadata;
 
-/// The record at work in a task, and the time. One object, changed with each record and hop.
+/// A task's current record context and clocks. This one object is updated for each record and each forward.
 final class CurrentRecord implements RecordMetadata {
     /// The thread that runs the task; null while it is restored or on standby.
     Thread worker;
@@ -32,7 +32,7 @@ final class CurrentRecord implements RecordMetadata {
         origin = null;
     }
 
-    /// The same input record, as a node gave it on.
+    /// Updates the timestamp and headers when a node forwards a record. The input's topic and offset stay.
     void forwarded(long timestamp, Headers headers) {
         if (timestamp == this.timestamp && headers == this.headers) return;
         this.timestamp = timestamp;
@@ -66,7 +66,7 @@ final class CurrentRecord implements RecordMetadata {
         return offset;
     }
 
-    /// A value to keep. Made when first asked for.
+    /// Returns an immutable copy of the record context, which is created lazily.
     RecordOrigin origin() {
         if (origin == null) {
             origin = new RecordOrigin(topic, partition, offset, timestamp, headers, rawKey, rawValue);

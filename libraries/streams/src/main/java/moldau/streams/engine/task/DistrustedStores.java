@@ -12,7 +12,7 @@ import moldau.streams.errors.ProcessorStateException;
 /// changelogs. The task's other stores keep their content, which matters for those that have no changelog.
 final class DistrustedStores {
     private final Path task;
-    /// By store.
+    /// The directories to delete, by store name.
     private final Map<String, Path> directories = new ConcurrentHashMap<>();
     private volatile CorruptStoreException corruption;
 
@@ -26,14 +26,14 @@ final class DistrustedStores {
         if (directory != null) directories.put(store, directory);
     }
 
-    /// Callable from any thread.
+    /// Marks a corrupt store for deletion if it can be rebuilt. Callable from any thread.
     void corrupt(String store, Path directory, CorruptStoreException found) {
         if (!found.isRebuildable()) return;
         add(store, directory);
         corruption = found;
     }
 
-    /// Null if no store that can be restored is known to be corrupt.
+    /// Returns the corruption that was found in a rebuildable store, or null.
     CorruptStoreException corruption() {
         return corruption;
     }
@@ -46,11 +46,12 @@ final class DistrustedStores {
         return directories.isEmpty();
     }
 
-    /// The stores must be closed.
+    /// Deletes the marked stores, which must be closed.
     void delete() {
         for (Path each : directories.values()) {
             try {
-                // The next process looks beside the tasks' directories for what is half deleted.
+                // The temporary name is next to the task's directory, where the next process cleans up unfinished
+                // deletions.
                 Trees.deleteAtOnce(each, task.resolveSibling(task.getFileName() + Trees.GOING));
             } catch (IOException failure) {
                 throw new ProcessorStateException(each + " could not be deleted: " + failure, failure);

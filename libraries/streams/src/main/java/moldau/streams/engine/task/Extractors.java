@@ -5,11 +5,11 @@ import moldau.streams.processor.LogAndSkipOnInvalidTimestamp;
 import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.UsePartitionTimeOnInvalidTimestamp;
 
-/// What is known of timestamp extractors, so that the usual ones cost nothing.
+/// Recognizes the built-in timestamp extractors, so that calls to them can be skipped.
 final class Extractors {
     private Extractors() {}
 
-    /// Whether the answer is the record's own timestamp, unless that is negative.
+    /// Whether the extractor always returns the record's own timestamp if that is not negative.
     static boolean takeOwnTimestamp(TimestampExtractor extractor) {
         Class<?> type = extractor.getClass();
         return type == FailOnInvalidTimestamp.class || type == LogAndSkipOnInvalidTimestamp.class

@@ -2,7 +2,7 @@ package moldau.streams.engine.task;
 
 import moldau.streams.errors.StreamsException;
 
-/// An error that a handler has seen, or that none is asked about: it ends the task's work.
+/// A fatal task failure that bypasses the exception handlers, because one has already seen it or none may skip it.
 public final class Failed extends StreamsException {
     private static final long serialVersionUID = 1;
 

@@ -6,9 +6,9 @@ import moldau.streams.errors.internals.WithProcessorContext;
 import moldau.streams.processor.ProcessorContext;
 import moldau.streams.processor.TaskId;
 
-/// Where something failed, for handlers.
+/// The context that is passed to exception handlers.
 ///
-/// @param processorContext for the oldest handlers of records that cannot be read; else null
+/// @param processorContext only for the oldest signature of the deserialization exception handler; otherwise null
 public record FailureSite(RecordOrigin origin, String processorNodeId, TaskId taskId,
         ProcessorContext processorContext) implements ErrorHandlerContext, WithProcessorContext {
     @Override

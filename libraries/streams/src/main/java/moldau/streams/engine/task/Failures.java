@@ -16,7 +16,7 @@ import moldau.streams.errors.ProductionExceptionHandler;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.api.Record;
 
-/// Asks the handlers what to do, does it, and sends what they want on a dead-letter topic.
+/// Calls a task's exception handlers, applies their decisions, and sends their dead-letter records.
 final class Failures {
     private static final String NO_ANSWER = "The exception handler returned null instead of a response.";
 
@@ -42,7 +42,7 @@ final class Failures {
         return new FailureSite(task.now.origin(), node, task.id(), null);
     }
 
-    /// A record could not be read. Returns if it is to be dropped.
+    /// Handles a deserialization failure. Returns normally if the record is skipped, and throws otherwise.
     void reading(
             String source, ConsumerRecord<byte[], byte[]> raw, Exception thrown) {
         RecordOrigin origin = new RecordOrigin(raw.topic(), raw.partition(), raw.offset(), raw.timestamp(),
@@ -65,7 +65,7 @@ final class Failures {
         task.meters.dropped();
     }
 
-    /// A processor threw. Returns if the record is to be dropped.
+    /// Handles a processor's exception. Returns normally if the record is skipped, and throws otherwise.
     ///
     /// @param record null if it was a punctuator
     void processing(String node, Record<?, ?> record, Exception thrown) {
@@ -74,7 +74,7 @@ final class Failures {
         if (thrown instanceof CorruptStoreException global && global.isRebuildable()) {
             throw new Failed(global.getMessage(), thrown);
         }
-        // A change of another record was lost on its way out of a cache, so dropping this record would not help.
+        // A cache flush has lost another record's update, so skipping this record would not repair the state.
         if (thrown == task.failure()) throw task.failure();
         FailureSite place = place(node);
         ProcessingExceptionHandler.Response response;
@@ -99,7 +99,7 @@ final class Failures {
                 + " of type " + type(record.key()) + " and a value of type " + type(record.value()) + ".";
     }
 
-    /// A result could not be made bytes. Returns if it is to be dropped.
+    /// Handles a serialization failure. Returns normally if the record is skipped, and throws otherwise.
     void writing(String sink, ProducerRecord<?, ?> record, Exception thrown,
             ProductionExceptionHandler.SerializationExceptionOrigin origin) {
         FailureSite place = place(sink);

@@ -3,17 +3,18 @@ package moldau.streams.engine.task;
 import java.util.HashMap;
 import java.util.Map;
 
-/// How far the stores of a task are filled before it can run, as its instance notes it beside the offsets that
-/// the group has committed: so everybody can see it who may see the group.
+/// The restore progress of a task. It is published in the metadata of committed offsets, so that anyone who may
+/// describe the group can see it.
 ///
-/// @param left still to come
-/// @param all that there were to come
-/// @param areBytes whether these are bytes of a snapshot, rather than records of changelogs
-/// @param leftMs how long that will take; [#UNKNOWN] if it cannot be said
+/// @param left the remaining amount
+/// @param all the total amount
+/// @param areBytes whether the amounts are snapshot bytes, rather than changelog records
+/// @param leftMs the estimated remaining time, or [#UNKNOWN]
 public record Filling(long left, long all, boolean areBytes, long leftMs) {
     public static final long UNKNOWN = -1;
 
-    /// Instances say it more often. An older note is of one that ended, or was taken over by another library.
+    /// Live instances report more often than this. An older report is from an instance that stopped, or was carried
+    /// along by another library.
     private static final long FRESH_MS = 60_000;
     private static final String LEFT = "moldau.filling.left";
     private static final String ALL = "moldau.filling.all";
@@ -21,13 +22,13 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
     private static final String BYTES = "moldau.filling.bytes";
     private static final String MS = "moldau.filling.ms";
 
-    /// Of records, at an unknown pace.
+    /// Creates a progress in records, without a time estimate.
     public Filling(long left, long all) {
         this(left, all, false, UNKNOWN);
     }
 
-    /// @param committed the text beside an offset of one of the task's inputs
-    /// @return null if the task runs, as far as is known
+    /// @param committed the commit metadata of one of the task's input partitions
+    /// @return null if there is no recent report, so that the task is presumably running
     public static Filling read(String committed, long wallMs) {
         Map<String, Long> notes = CommittedText.read(committed).notes();
         boolean isFresh = Math.abs(wallMs - notes.getOrDefault(AT, Long.MIN_VALUE / 2)) < FRESH_MS;
@@ -40,7 +41,7 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
         return all <= 0 ? 100 : (int) ((all - left) * 100 / all);
     }
 
-    /// The same text with this noted, too.
+    /// Returns the commit metadata with this progress added.
     String noted(String committed, long wallMs) {
         CommittedText before = CommittedText.read(committed);
         Map<String, Long> notes = new HashMap<>(before.notes());
@@ -51,7 +52,7 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
         return new CommittedText(before.partitionTimeMs(), notes).write();
     }
 
-    /// Leaves only what is the task's own.
+    /// Removes the progress entries from commit metadata, and leaves the processors' entries.
     static void forget(Map<String, Long> notes) {
         notes.remove(LEFT);
         notes.remove(ALL);

@@ -3,12 +3,12 @@ package moldau.streams.engine.task;
 import java.util.Map;
 import moldau.streams.processor.TaskId;
 
-/// How far the state of a task is on its way to an instance that does not run it yet. That instance cannot commit for
-/// the task's inputs, so it notes this in a group of its own, at a changelog of the task.
+/// The progress of a state transfer to an instance that does not own the task yet. That instance cannot commit for the
+/// task's inputs, so it commits the progress to a separate group, under one of the task's changelog partitions.
 public record MoveNote(TaskId task, Filling filling) {
     private static final String SUB_TOPOLOGY = "moldau.task";
 
-    /// It has no members, and is there only while state moves.
+    /// Returns the id of the group for progress reports. It has no members, and exists only during state transfers.
     public static String group(String applicationId) {
         return applicationId + "-moldau-moves";
     }
@@ -17,7 +17,7 @@ public record MoveNote(TaskId task, Filling filling) {
         return filling.noted(new CommittedText(-1, Map.of(SUB_TOPOLOGY, (long) task.subtopology())).write(), wallMs);
     }
 
-    /// @return null if it is none, or an old one
+    /// @return null if the commit metadata has no progress report, or only an outdated one
     public static MoveNote read(int partition, String text, long wallMs) {
         Long subTopology = CommittedText.read(text).notes().get(SUB_TOPOLOGY);
         Filling filling = Filling.read(text, wallMs);

@@ -1,14 +1,14 @@
 package moldau.streams.engine.task;
 
-/// How long something will take, by how fast what is left of it has shrunk so far.
+/// Estimates the remaining time of a job from the rate at which its remaining work has shrunk.
 public final class Pace {
-    /// What is measured over less says little.
+    /// The minimum measuring time for a meaningful estimate.
     private static final long SAMPLE_MS_MIN = 500;
 
     private long sinceMs;
     private long most = -1;
 
-    /// @return [Filling#UNKNOWN] at first, and while it grows as fast as it is done
+    /// @return the estimate; [Filling#UNKNOWN] at first, and while the remaining work does not shrink
     public long leftMs(long left, long nowMs) {
         if (left > most) {
             most = left;

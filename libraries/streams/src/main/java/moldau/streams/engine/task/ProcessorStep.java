@@ -14,11 +14,11 @@ import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.Record;
 
-/// A processor at work.
+/// The runtime node of a processor.
 final class ProcessorStep extends TaskStep {
     private final Processor<Object, Object, Object, Object> processor;
     private final WorkContext context;
-    /// Null unless records end here.
+    /// Null unless this is a terminal node.
     private TaskMeters.NodeMeters meters;
 
     ProcessorStep(WorkContext context, Processor<Object, Object, Object, Object> processor) {
@@ -27,7 +27,7 @@ final class ProcessorStep extends TaskStep {
         this.processor = processor;
     }
 
-    /// Makes the processor of a node: one whose keys are fixed goes into an ordinary one.
+    /// Creates a node's processor. A `FixedKeyProcessor` is wrapped in an ordinary one.
     static Processor<Object, Object, Object, Object> made(TopologyNode.Worker node) {
         @SuppressWarnings("unchecked")
         Processor<Object, Object, Object, Object> processor = switch (node.supplier()) {

@@ -10,7 +10,7 @@ import moldau.streams.processor.Cancellable;
 import moldau.streams.processor.PunctuationType;
 import moldau.streams.processor.Punctuator;
 
-/// Calls that processors asked for, by both clocks.
+/// The punctuation schedules of a task, by stream time and by wall-clock time.
 final class Punctuations {
     private final StreamTask task;
     private final PriorityQueue<Due> byStreamTime = new PriorityQueue<>();
@@ -34,7 +34,7 @@ final class Punctuations {
             this.atMs = atMs;
         }
 
-        /// Moves to the next time on the grid that is still to come.
+        /// Advances to the first scheduled time after `nowMs`, and skips missed intervals.
         void move(long nowMs) {
             atMs = Times.sum(nowMs - (nowMs - atMs) % intervalMs, intervalMs);
         }
@@ -50,8 +50,8 @@ final class Punctuations {
         }
     }
 
-    /// Stream time counts from 0, so that a call is due as soon as the time is known; the wall
-    /// clock counts from now.
+    /// Schedules a punctuator. By stream time it first fires as soon as stream time is known; by wall-clock time it
+    /// first fires one interval from now.
     Cancellable schedule(
             String node, Duration interval, PunctuationType type, Punctuator callback) {
         long intervalMs = interval(interval);
@@ -85,7 +85,7 @@ final class Punctuations {
         return type == PunctuationType.STREAM_TIME ? byStreamTime : byWallClock;
     }
 
-    /// Calls what is due, each at most once however much time has passed.
+    /// Runs the punctuators whose time has come, each at most once however many intervals have passed.
     ///
     /// @return whether anything was called
     boolean call(PunctuationType type, long nowMs) {
@@ -112,7 +112,7 @@ final class Punctuations {
         return called;
     }
 
-    /// Whether a call by stream time is due, or one that was cancelled.
+    /// Whether a stream-time punctuation has reached its time. Cancelled ones count too.
     boolean isDue(long streamTimeMs) {
         return !byStreamTime.isEmpty() && byStreamTime.peek().atMs <= streamTimeMs;
     }
@@ -122,7 +122,7 @@ final class Punctuations {
         byWallClock.clear();
     }
 
-    /// When the next call by the wall clock is due; the largest number if none is.
+    /// Returns the time of the next wall-clock punctuation, or `Long.MAX_VALUE` if there is none.
     long nextWallClockMs() {
         return byWallClock.isEmpty() ? Long.MAX_VALUE : byWallClock.peek().atMs;
     }

@@ -2,11 +2,11 @@ package moldau.streams.engine.task;
 
 import moldau.client.consumer.ConsumerRecord;
 
-/// Records as the client read them.
+/// A helper for consumer records whose keys and values are still bytes.
 final class Raw {
     private Raw() {}
 
-    /// The same record with its key and value as objects.
+    /// Returns a copy of a raw record with its deserialized key and value.
     static <K, V> ConsumerRecord<K, V> read(
             ConsumerRecord<byte[], byte[]> raw, K key, V value) {
         return new ConsumerRecord<>(raw.topic(), raw.partition(), raw.offset(), raw.timestamp(),

@@ -15,7 +15,7 @@ import moldau.streams.processor.StreamPartitioner;
 import moldau.streams.processor.TopicNameExtractor;
 import moldau.streams.processor.api.Record;
 
-/// A sink at work: makes records bytes and chooses their topic and partitions.
+/// The runtime node of a sink. It serializes records, and chooses their topic and partitions.
 ///
 /// It never closes its serializers. They belong to the application, and other tasks use the same objects.
 final class SinkStep extends TaskStep {
@@ -28,7 +28,7 @@ final class SinkStep extends TaskStep {
     private final Serializer<Object> valueSerializer;
     private final StreamPartitioner<Object, Object> partitioner;
 
-    /// @param fixedTopic by its name in the cluster; null if it is chosen for each record
+    /// @param fixedTopic the topic's full name; null if an extractor chooses it for each record
     @SuppressWarnings("unchecked")
     SinkStep(StreamTask task, TopologyNode.Sink node, String fixedTopic) {
         super(node.name());
@@ -62,7 +62,7 @@ final class SinkStep extends TaskStep {
             refused(topic, record, thrown, SerializationExceptionOrigin.VALUE);
             return;
         }
-        // Others may change the headers before the record is sent.
+        // Copy the headers, because other processors may modify them before the record is sent.
         Headers headers = record.headers().toArray().length == 0
                 ? null : new RecordHeaders(record.headers());
         if (partitioner != null) {
@@ -83,7 +83,7 @@ final class SinkStep extends TaskStep {
         try {
             return task.output.partitions(topic);
         } catch (StreamsException failed) {
-            // The record is not at fault if the cluster is silent, so no handler may drop it.
+            // A metadata timeout is not the record's fault, so no exception handler may skip the record.
             if (failed.getCause() instanceof TimeoutException silent) throw new Failed(failed.getMessage(), silent);
             throw failed;
         }

@@ -7,12 +7,12 @@ import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.processor.StateStore;
 
-/// What tasks get from whoever runs them.
+/// The environment that a thread or the test driver provides to its tasks.
 ///
-/// @param output takes what tasks send
-/// @param cache the thread's memory for changes held back
-/// @param directory the application's state directory; a task's own is below
-/// @param globalStores stores that every instance has in full, by name
+/// @param output receives the records that tasks send
+/// @param cache the thread's cache budget
+/// @param directory the application's state directory, which contains the tasks' directories
+/// @param globalStores the global stores by name
 public record Surroundings(StreamsConfig config, TaskOutput output, Cache cache, File directory,
         Map<String, StateStore> globalStores, InstanceMetrics metrics) {
     public Surroundings withOutput(TaskOutput other) {

@@ -2,7 +2,7 @@ package moldau.streams.engine.task;
 
 import moldau.streams.processor.api.Record;
 
-/// A node at work.
+/// The runtime instance of a processor or sink node.
 abstract sealed class TaskStep permits ProcessorStep, SinkStep {
     static final TaskStep[] NONE = {};
 

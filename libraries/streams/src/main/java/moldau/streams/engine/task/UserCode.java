@@ -5,9 +5,9 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 
-/// The rule for what the application's code throws. A stream thread decides by the class of an exception whether the
-/// cluster is slow, an offset is out of range or the group has moved on, and then carries on. Serdes, processors and
-/// listeners use Kafka clients of their own and throw the same classes, so none of those may reach the thread as it is.
+/// Wraps the exceptions of application code. A stream thread uses an exception's class to recognize a timeout, an
+/// invalid offset or fencing, and then recovers. Serdes, processors and listeners may use their own Kafka clients and
+/// throw the same classes, so their exceptions must not reach the thread unwrapped.
 ///
 /// Checked exceptions count like unchecked ones, because Kotlin and Scala throw them freely. An `Error` is shown to no
 /// handler but the uncaught exception handler.
@@ -26,15 +26,15 @@ import moldau.streams.errors.TaskMigratedException;
 public final class UserCode {
     private UserCode() {}
 
-    /// What the thread hears of an exception in a task. A [TaskMigratedException] or [TaskCorruptedException] stays
-    /// what it is, as in Kafka Streams: the work since the last commit is then done again.
+    /// Wraps an exception from a task for its thread. A [TaskMigratedException] or [TaskCorruptedException] passes
+    /// unchanged, as in Kafka Streams, and the work since the last commit is then redone.
     ///
     /// @param what failed, as the start of a sentence
     static StreamsException ofTask(String what, Throwable thrown) {
         return thrown instanceof StreamsException own ? own : wrapped(what, thrown);
     }
 
-    /// Calls code that belongs to no task, so that nothing can be done again for it.
+    /// Calls application code outside any task. There is no work to redo, so even task exceptions are wrapped as fatal.
     ///
     /// @param who names the code, as the start of a sentence
     public static <R> R call(String who, Supplier<R> code) {

@@ -25,7 +25,7 @@ import moldau.streams.processor.api.ProcessorContext;
 import moldau.streams.processor.api.Record;
 import moldau.streams.processor.api.RecordMetadata;
 
-/// The surroundings of one processor, whichever of the contexts it knows.
+/// The context of one processor. It implements all variants of the processor context interface.
 final class WorkContext implements ProcessorContext<Object, Object>,
         FixedKeyProcessorContext<Object, Object>, moldau.streams.processor.ProcessorContext,
         NodeContext {

@@ -11,18 +11,18 @@ import moldau.streams.processor.api.FixedKeyProcessorSupplier;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.processor.api.ProcessorWrapper;
 
-/// The settings that count while a topology is put together, before any application has it.
+/// The settings that apply while a topology is being built.
 ///
 /// @param topologyName null if it has none
-/// @param wrapper null if processors stay as they are
-/// @param wantsExplicitNames whether stores and topics with generated names are refused
+/// @param wrapper null if processors are not wrapped
+/// @param wantsExplicitNames whether stores and topics with generated names are rejected
 /// @param hasFormerNames whether names are generated as in the first release: see [FormerNames]
-/// @param distrustsProcessors whether optimizations reckon that the program's processors change keys and values
-/// @param stores what is said of the DSL's stores; it stands above the application's settings
+/// @param distrustsProcessors whether optimizations assume that custom processors change keys and values
+/// @param stores the settings for DSL stores, which override the application's
 public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boolean wantsExplicitNames,
         boolean hasFormerNames, boolean distrustsProcessors, Map<String, Object> stores) {
 
-    /// Of a topology that is given no settings.
+    /// Returns the defaults, for a topology that is built without a `TopologyConfig`.
     public static BuildSettings none() {
         return new BuildSettings(null, null, false, FormerNames.areAskedFor(Map.of()), false, Map.of());
     }
@@ -52,7 +52,7 @@ public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boole
         return all;
     }
 
-    /// Settings of an application that come too late for a topology that was built without them.
+    /// Returns the application's settings that have no effect, because the topology was built without them.
     List<String> missedOf(StreamsConfig application) {
         List<String> missed = new ArrayList<>();
         if (wrapper == null && application.originals().get(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG) != null) {

@@ -18,9 +18,9 @@ import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.errors.StreamsException;
 
-/// What the stores and topics of a topology were called by Moldau's first release, which for a few operations
-/// generated other names than Kafka Streams. An application that ran then has its state under those, and must not
-/// begin anew with empty stores unless somebody says so.
+/// The store and topic names of Moldau's first release, which differed from Kafka Streams' for a few operators. An
+/// application from that release has its state under those names, and must not start with empty stores unless
+/// configured to.
 public final class FormerNames {
     private static final String SETTING = StreamsSettings.MOLDAU_GENERATED_NAMES.key();
     private static final String FORMER = "first-release";
@@ -31,7 +31,8 @@ public final class FormerNames {
     private final Map<String, String> renamed = new HashMap<>();
     private final Set<String> added = new HashSet<>();
 
-    /// By the settings, or else by the system property of the same name, which needs no change of the program.
+    /// Whether the settings request the first release's names. The system property of the same name works too, and
+    /// needs no code change.
     static boolean areAskedFor(Map<String, ?> settings) {
         return FORMER.equals(choice(settings));
     }
@@ -44,29 +45,30 @@ public final class FormerNames {
         throw new ConfigException(SETTING, choice, "it is " + KAFKAS + " or " + FORMER);
     }
 
-    /// Generated names with these digits had others.
+    /// Records that a generated name's index was different in the first release.
     public void renumbered(String digits, String before) {
         if (!digits.equals(before)) numbers.put(digits, before);
     }
 
-    /// A store or repartition topic had another name, apart from its number.
+    /// Records that a store or repartition topic had a different name in the first release, apart from its index.
     public void renamed(String name, String before) {
         renamed.put(name, before);
     }
 
-    /// A store was not there.
+    /// Records that a store did not exist in the first release.
     public void added(String store) {
         added.add(store);
     }
 
-    /// Null if there was no such store.
+    /// Returns the first release's name for a store or topic, or null if it did not exist then.
     String of(String name) {
         if (added.contains(name)) return null;
         return NUMBER.matcher(renamed.getOrDefault(name, name))
                 .replaceAll(digits -> numbers.getOrDefault(digits.group(), digits.group()));
     }
 
-    /// @throws ConfigException if the application asks for the former names of a topology that has other ones
+    /// @throws ConfigException if the former names are requested, but the topology was already built with different
+    ///     ones
     void checkNotTooLate(TopologyDraft draft, StreamsConfig config) {
         boolean differ = Stream.concat(draft.stores().keySet().stream(), draft.repartitionTopics().keySet().stream())
                 .anyMatch(name -> !name.equals(of(name)));
@@ -92,7 +94,7 @@ public final class FormerNames {
                 || clusterTopics.contains(prefix + name + "-changelog");
         List<String> fresh = today.stream().filter(name -> !former.contains(name)).toList();
         if (fresh.stream().anyMatch(isThere)) return;
-        // A store that was not there leaves nothing behind, but would begin empty beside full ones.
+        // An added store orphans no state, but it would start empty while the existing stores have data.
         boolean hasAdded = added.stream().anyMatch(store -> draft.store(store).loggingEnabled());
         List<String> left = former.stream().filter(name -> hasAdded || !today.contains(name)).filter(isThere).toList();
         if (left.isEmpty()) return;

@@ -19,9 +19,8 @@ import moldau.streams.state.StoreBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A topology while it is put together: nodes, stores, and what only the DSL says (repartition
-/// topics, topics that are partitioned alike, source topics that serve as changelogs). Checks each
-/// step at once, so that an error points at the line that made it.
+/// A topology under construction: its nodes and stores, and the DSL's repartition topics, copartition groups and source
+/// changelogs. Each addition is validated immediately, so that an exception points at the call that caused it.
 public class TopologyDraft {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyDraft.class);
 
@@ -49,7 +48,7 @@ public class TopologyDraft {
     public record GlobalStore(
             StoreBuilder<?> store, TopologyNode.Source source, TopologyNode.Worker worker, boolean isTable) {}
 
-    /// Adds a node; its parents must be there already. A worker's own stores come with it.
+    /// Adds a node, whose parents must exist. The stores from a processor supplier's `stores()` are added too.
     public TopologyDraft add(TopologyNode given) {
         checkNew(given.name());
         TopologyNode node = given instanceof TopologyNode.Worker worker ? settings.wrapped(worker) : given;
@@ -131,7 +130,7 @@ public class TopologyDraft {
         }
     }
 
-    /// Adds a store for these processors. The same builder may come again, with others.
+    /// Adds a store and connects it to these processors. The same builder may be added again for other processors.
     public TopologyDraft addStateStore(StoreBuilder<?> builder, String... processors) {
         Objects.requireNonNull(builder, "storeBuilder is null");
         Shared known = stores.get(builder.name());
@@ -221,10 +220,9 @@ public class TopologyDraft {
         return this;
     }
 
-    /// Declares a topic that the library makes. Its name in the cluster begins with the
-    /// application's id.
+    /// Declares an internal repartition topic. Its full name is prefixed with the application id.
     ///
-    /// @param partitions null: as many as its writers read
+    /// @param partitions null to derive the count from the upstream topics
     public TopologyDraft repartitionTopic(String name, Integer partitions) {
         repartitionTopics.put(name, Optional.ofNullable(partitions));
         return this;
@@ -245,7 +243,7 @@ public class TopologyDraft {
         return this;
     }
 
-    /// What works together, on which topics.
+    /// Divides the topology into sub-topologies, and resolves their topic names.
     ///
     /// @param clusterTopics names of topics that exist, for sources with patterns
     public TopologyPlan plan(StreamsConfig config, Collection<String> clusterTopics) {
@@ -261,9 +259,9 @@ public class TopologyDraft {
         return new Planning(this, config, clusterTopics).plan();
     }
 
-    /// To be asked before the application's internal topics are made.
+    /// Checks that no state is orphaned under the first release's names. Call it before creating the internal topics.
     ///
-    /// @throws moldau.streams.errors.StreamsException if its state lies under other names than this topology has
+    /// @throws moldau.streams.errors.StreamsException if the state has different names than this topology uses
     public void checkStateIsFound(StreamsConfig config, Collection<String> clusterTopics) {
         formerNames.checkNothingIsLeftBehind(this, config, clusterTopics);
     }

@@ -1,3 +1,3 @@
-/// What a topology is made of, before it works: [TopologyDraft] gathers nodes, stores and topics,
-/// [TopologyPlan] says which of them work together, and on which topics of the cluster.
+/// The static description of a topology. [TopologyDraft] collects nodes, stores and topics, and [TopologyPlan] divides
+/// them into sub-topologies with resolved topic names.
 package moldau.streams.engine.topology;

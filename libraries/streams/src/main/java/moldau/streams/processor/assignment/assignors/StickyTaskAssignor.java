@@ -54,14 +54,14 @@ public class StickyTaskAssignor implements TaskAssignor {
                 && (mustPreserveActiveTaskAssignment || hasRoom.test(each, 0)));
         give(left, instances, all, (each, task) -> each.previousStandbyTasks().contains(task) && hasRoom.test(each, 0));
         give(left, instances, all, (each, _) -> hasRoom.test(each, 0));
-        // What is left is less than one task for each thread.
+        // Fewer tasks than threads remain, so each thread may now exceed its quota by one.
         give(left, instances, all, (each, task) -> each.previousActiveTasks().contains(task) && hasRoom.test(each, 1));
         give(left, instances, all, (_, _) -> true);
         TaskAssignmentUtils.defaultStandbyTaskAssignment(applicationState, all);
         return new TaskAssignment(all.values());
     }
 
-    /// Gives each task that some instances may have to the one of them whose threads have least to do.
+    /// Assigns each remaining task to the eligible instance with the fewest tasks per thread, if there is one.
     private static void give(Set<TaskId> left, Collection<KafkaStreamsState> instances,
             Map<ProcessId, KafkaStreamsAssignment> all, BiPredicate<KafkaStreamsState, TaskId> mayHave) {
         for (TaskId task : List.copyOf(left)) {
