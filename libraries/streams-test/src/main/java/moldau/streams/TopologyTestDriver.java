@@ -75,7 +75,7 @@ public class TopologyTestDriver implements Closeable {
             StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_WINDOWED_AGGREGATION,
             StreamsConfig.InternalConfig.EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX);
 
-    private final Written written = new Written();
+    private final CapturedOutput written = new CapturedOutput();
     private final SubTopology sub;
     private final Set<String> globalTopics;
     private final InstanceMetrics metrics;
@@ -304,7 +304,7 @@ public class TopologyTestDriver implements Closeable {
     /// Returns a key-value store without its timestamps, or null if there is none.
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
         return store(name) instanceof KeyValueStore<?, ?> found
-                ? KeyValuesSeen.of(found, Seen.VALUES) : null;
+                ? TestKeyValueView.of(found, ValueForm.VALUES) : null;
     }
 
     /// Returns a key-value store with timestamps, or null if there is none.
@@ -312,7 +312,7 @@ public class TopologyTestDriver implements Closeable {
         return store(name) instanceof KeyValueStore<?, ?> found
                 && (found instanceof TimestampedKeyValueStore
                         || found instanceof TimestampedKeyValueStoreWithHeaders)
-                ? KeyValuesSeen.of(found, Seen.TIMESTAMPED) : null;
+                ? TestKeyValueView.of(found, ValueForm.TIMESTAMPED) : null;
     }
 
     /// Returns a key-value store with timestamps and headers, or null if there is none.
@@ -333,7 +333,7 @@ public class TopologyTestDriver implements Closeable {
     /// Returns a window store without its timestamps, or null if there is none.
     public <K, V> WindowStore<K, V> getWindowStore(String name) {
         return store(name) instanceof WindowStore<?, ?> found
-                ? WindowsSeen.of(found, Seen.VALUES) : null;
+                ? TestWindowView.of(found, ValueForm.VALUES) : null;
     }
 
     /// Returns a window store with timestamps, or null if there is none.
@@ -341,7 +341,7 @@ public class TopologyTestDriver implements Closeable {
         return store(name) instanceof WindowStore<?, ?> found
                 && (found instanceof TimestampedWindowStore
                         || found instanceof TimestampedWindowStoreWithHeaders)
-                ? WindowsSeen.of(found, Seen.TIMESTAMPED) : null;
+                ? TestWindowView.of(found, ValueForm.TIMESTAMPED) : null;
     }
 
     /// Returns a window store with timestamps and headers, or null if there is none.
@@ -356,7 +356,7 @@ public class TopologyTestDriver implements Closeable {
     @SuppressWarnings("unchecked")
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
         if (store(name) instanceof SessionStoreWithHeaders<?, ?> found) {
-            return new SessionsSeen<>((SessionStoreWithHeaders<K, V>) found);
+            return new TestSessionView<>((SessionStoreWithHeaders<K, V>) found);
         }
         return store(name) instanceof SessionStore<?, ?> found ? (SessionStore<K, V>) found : null;
     }

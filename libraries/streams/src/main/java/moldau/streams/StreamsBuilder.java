@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import moldau.client.common.utils.Bytes;
-import moldau.streams.engine.dsl.Program;
+import moldau.streams.engine.dsl.DslBuilder;
 import moldau.streams.kstream.Consumed;
 import moldau.streams.kstream.GlobalKTable;
 import moldau.streams.kstream.KStream;
@@ -29,11 +29,11 @@ import moldau.streams.state.StoreBuilder;
 /// ```
 public class StreamsBuilder {
     private final Topology topology;
-    private final Program program;
+    private final DslBuilder program;
 
     public StreamsBuilder() {
         this.topology = new Topology();
-        this.program = new Program(topology.blueprint(), Topology::checkNew);
+        this.program = new DslBuilder(topology.blueprint(), Topology::checkNew);
     }
 
     /// Creates a builder.
@@ -42,7 +42,7 @@ public class StreamsBuilder {
     @SuppressWarnings("this-escape")
     public StreamsBuilder(TopologyConfig topologyConfigs) {
         this.topology = newTopology(topologyConfigs);
-        this.program = new Program(topology.blueprint(), Topology::checkNew);
+        this.program = new DslBuilder(topology.blueprint(), Topology::checkNew);
     }
 
     /// Creates the empty topology. The constructor calls this, and a subclass can return its own type.

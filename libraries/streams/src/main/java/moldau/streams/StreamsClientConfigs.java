@@ -23,7 +23,7 @@ record StreamsClientConfigs(StreamsConfig config) {
     private static final int IN_FLIGHT_MAX = 5;
 
     /// The settings that the group leader needs to create internal topics and assign tasks.
-    private static final List<String> OF_THE_GROUP = List.of(StreamsConfig.APPLICATION_SERVER_CONFIG,
+    private static final List<String> ASSIGNMENT_SETTINGS = List.of(StreamsConfig.APPLICATION_SERVER_CONFIG,
             StreamsConfig.UPGRADE_FROM_CONFIG, StreamsConfig.REPLICATION_FACTOR_CONFIG,
             StreamsConfig.NUM_STANDBY_REPLICAS_CONFIG, StreamsConfig.ACCEPTABLE_RECOVERY_LAG_CONFIG,
             StreamsConfig.MAX_WARMUP_REPLICAS_CONFIG, StreamsConfig.PROBING_REBALANCE_INTERVAL_MS_CONFIG,
@@ -38,7 +38,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         settings.put(ConsumerConfig.GROUP_ID_CONFIG, groupId);
         settings.computeIfPresent(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG, (_, id) -> id + "-" + thread);
         Map<String, ?> values = config.values();
-        for (String key : OF_THE_GROUP) settings.put(key, values.get(key));
+        for (String key : ASSIGNMENT_SETTINGS) settings.put(key, values.get(key));
         settings.putAll(config.originalsWithPrefix(StreamsConfig.TOPIC_PREFIX, false));
         checkBatchesFitSegments();
         return settings;
@@ -59,9 +59,9 @@ record StreamsClientConfigs(StreamsConfig config) {
         settings.putAll(given(ConsumerConfig.configNames(), StreamsConfig.CONSUMER_PREFIX));
         settings.putAll(withoutNulls(config.originalsWithPrefix(prefix)));
         settings.put(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
-        insist(settings, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
-        insist(settings, ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
-        if (config.exactlyOnce()) insist(settings, ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
+        enforce(settings, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        enforce(settings, ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
+        if (config.exactlyOnce()) enforce(settings, ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         return named(settings, clientId);
     }
 
@@ -71,7 +71,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         if (config.exactlyOnce()) {
             settings.putIfAbsent(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, Integer.MAX_VALUE);
             settings.putIfAbsent(ProducerConfig.TRANSACTION_TIMEOUT_CONFIG, TRANSACTION_TIMEOUT_MS);
-            insist(settings, ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+            enforce(settings, ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
             if (settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG) != null) {
                 LOG.warn("transactional.id is ignored: each thread derives its own from the application.id.");
             }
@@ -136,7 +136,7 @@ record StreamsClientConfigs(StreamsConfig config) {
         return settings;
     }
 
-    private static void insist(Map<String, Object> settings, String key, Object needed) {
+    private static void enforce(Map<String, Object> settings, String key, Object needed) {
         Object given = settings.put(key, needed);
         if (given != null && !given.toString().equalsIgnoreCase(needed.toString())) {
             LOG.warn("{}={} is ignored: this application needs {}.", key, given, needed);

@@ -76,7 +76,7 @@ public final class Stores {
         if (maxCacheSize < 0) {
             throw new IllegalArgumentException("The maximum number of entries must be 0 or more, not " + maxCacheSize);
         }
-        return new Supplied.Lately(checked(name), maxCacheSize);
+        return new Supplied.Lru(checked(name), maxCacheSize);
     }
 
     /// Returns a supplier of window stores on disk.

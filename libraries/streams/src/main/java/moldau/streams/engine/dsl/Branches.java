@@ -20,7 +20,7 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
     /// different generated names.
     private final Map<String, KStream<K, V>> streams = new HashMap<>();
 
-    Branches(Flow<K, V> flow, String name) {
+    Branches(DslStream<K, V> flow, String name) {
         this.hasNewKeys = flow.hasNewKeys();
         this.splitter = flow.at().then(name, GraphStep.Effect.NONE,
                 Stateless.branch(predicates, children), flow.at().keySerde(),
@@ -54,7 +54,7 @@ final class Branches<K, V> implements BranchedKStream<K, V> {
         // The branch consumes an index of the name generator, although its name does not contain it.
         splitter.names().processor(name);
         children.add(name);
-        Flow<K, V> branch = new Flow<>(splitter.then(name, GraphStep.Effect.NONE, Stateless.pass(),
+        DslStream<K, V> branch = new DslStream<>(splitter.then(name, GraphStep.Effect.NONE, Stateless.pass(),
                 splitter.keySerde(), splitter.valueSerde()), hasNewKeys);
         if (branched.function() != null) {
             KStream<K, V> made = branched.function().apply(branch);

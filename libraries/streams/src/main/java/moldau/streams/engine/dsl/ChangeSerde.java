@@ -35,12 +35,12 @@ final class ChangeSerde<V> implements Serde<Change<V>>, TakesDefaults {
 
     @Override
     public Serializer<Change<V>> serializer() {
-        return new Wrapped.Writer<>(this, this::bytes);
+        return new WrappingSerdes.Writer<>(this, this::bytes);
     }
 
     @Override
     public Deserializer<Change<V>> deserializer() {
-        return new Wrapped.Reader<>(this, this::change);
+        return new WrappingSerdes.Reader<>(this, this::change);
     }
 
     private byte[] bytes(String topic, Headers headers, Change<V> change) {
@@ -67,7 +67,7 @@ final class ChangeSerde<V> implements Serde<Change<V>>, TakesDefaults {
     }
 
     private byte[] bytes(String topic, Headers headers, V value) {
-        return value == null ? null : Wrapped.bytes(serde, topic, headers, value);
+        return value == null ? null : WrappingSerdes.bytes(serde, topic, headers, value);
     }
 
     private Change<V> change(String topic, Headers headers, byte[] data) {
@@ -91,7 +91,7 @@ final class ChangeSerde<V> implements Serde<Change<V>>, TakesDefaults {
     }
 
     private V value(String topic, Headers headers, byte[] data, int from, int to) {
-        return Wrapped.object(serde, topic, headers, Arrays.copyOfRange(data, from, to));
+        return WrappingSerdes.object(serde, topic, headers, Arrays.copyOfRange(data, from, to));
     }
 
     private static int varint(ByteBuffer buffer) {

@@ -17,12 +17,12 @@ final class ClosedWindows {
     private long lastCloseTime;
 
     /// For windows that can end at any time.
-    ClosedWindows(ProcessorContext<?, ?> context, ChosenStore store) {
+    ClosedWindows(ProcessorContext<?, ?> context, DslStore store) {
         this(context, store, 0, 1);
     }
 
     /// For windows of one size that start at multiples of `advanceMs`.
-    ClosedWindows(ProcessorContext<?, ?> context, ChosenStore store, long sizeMs, long advanceMs) {
+    ClosedWindows(ProcessorContext<?, ?> context, DslStore store, long sizeMs, long advanceMs) {
         this.context = context;
         this.storeName = store.name();
         this.spareMs = store.spareMs();

@@ -19,18 +19,18 @@ import moldau.streams.processor.ConnectedStoreProvider;
 final class Cogrouping<K, KR, VOut> {
     /// Creates the aggregation for each input stream. The aggregations differ only in their aggregator.
     interface Kind<K, KR, VOut> {
-        <V> Rows<KR, VOut> rows(Fold<K, V, VOut> fold, ChosenStore store);
+        <V> Rows<KR, VOut> rows(Fold<K, V, VOut> fold, DslStore store);
     }
 
-    private final Map<GroupedFlow<K, ?>, Aggregator<? super K, ?, VOut>> parts;
+    private final Map<GroupedStream<K, ?>, Aggregator<? super K, ?, VOut>> parts;
     private final Initializer<VOut> initializer;
     private final String askedName;
-    private final ChosenStore store;
+    private final DslStore store;
     private Long closesAfterMs;
 
     Cogrouping(
-            Map<GroupedFlow<K, ?>, Aggregator<? super K, ?, VOut>> parts,
-            Initializer<VOut> initializer, String askedName, ChosenStore store) {
+            Map<GroupedStream<K, ?>, Aggregator<? super K, ?, VOut>> parts,
+            Initializer<VOut> initializer, String askedName, DslStore store) {
         this.parts = parts;
         this.initializer = initializer;
         this.askedName = askedName;
@@ -45,18 +45,18 @@ final class Cogrouping<K, KR, VOut> {
 
     KTable<KR, VOut> table(
             Kind<K, KR, VOut> kind, Serde<KR> keySerde, Serde<VOut> valueSerde, String queryable) {
-        Map<GroupedFlow<K, ?>, GraphPlace<K, ?>> gathered = new LinkedHashMap<>();
+        Map<GroupedStream<K, ?>, GraphPlace<K, ?>> partitionedByKey = new LinkedHashMap<>();
         Set<String> sources = new HashSet<>();
         parts.keySet().forEach(part -> {
-            GraphPlace<K, ?> place = part.gathered(store.name(), queryable != null);
-            gathered.put(part, place);
+            GraphPlace<K, ?> place = part.partitionedByKey(store.name(), queryable != null);
+            partitionedByKey.put(part, place);
             sources.addAll(place.sources());
         });
-        Graph graph = gathered.values().iterator().next().graph();
+        Graph graph = partitionedByKey.values().iterator().next().graph();
         graph.copartition(sources);
         List<Rows<KR, VOut>> all = new ArrayList<>();
         List<GraphStep> steps = new ArrayList<>();
-        gathered.forEach((part, place) -> {
+        partitionedByKey.forEach((part, place) -> {
             String name = graph.names.suffixed(
                     askedName, "-cogroup-agg-" + steps.size(), "COGROUPKSTREAM-AGGREGATE-");
             Rows<KR, VOut> rows = rows(kind, parts.get(part));
@@ -69,7 +69,7 @@ final class Cogrouping<K, KR, VOut> {
         if (closesAfterMs != null) {
             step.closesAfter(closesAfterMs);
         }
-        return new TableFlow<>(new GraphPlace<>(graph, step, merge, sources, keySerde, valueSerde),
+        return new DslTable<>(new GraphPlace<>(graph, step, merge, sources, keySerde, valueSerde),
                 queryable, new Together<>(all));
     }
 

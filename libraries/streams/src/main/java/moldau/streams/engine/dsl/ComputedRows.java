@@ -15,12 +15,12 @@ final class ComputedRows<K, V, VR>
     private final Rows<K, V> above;
     private final RowLookup.Computation<K, V, VR> row;
     private final boolean isFilter;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
     private ComputedRows(
             Rows<K, V> above, RowLookup.Computation<K, V, VR> row, boolean isFilter,
-            ChosenStore store) {
+            DslStore store) {
         this.above = above;
         this.row = row;
         this.isFilter = isFilter;
@@ -32,7 +32,7 @@ final class ComputedRows<K, V, VR>
     ///
     /// @param store null if the result is not materialized
     static <K, V> ComputedRows<K, V, V> filtered(
-            Rows<K, V> above, RowLookup.Computation<K, V, V> row, ChosenStore store) {
+            Rows<K, V> above, RowLookup.Computation<K, V, V> row, DslStore store) {
         ComputedRows<K, V, V> rows = new ComputedRows<>(above, row, true, store);
         rows.sendsOldValues = above.sendOldValues(false);
         return rows;
@@ -40,7 +40,7 @@ final class ComputedRows<K, V, VR>
 
     /// @param store null if the result is not materialized
     static <K, V, VR> ComputedRows<K, V, VR> mapped(
-            Rows<K, V> above, RowLookup.Computation<K, V, VR> row, ChosenStore store) {
+            Rows<K, V> above, RowLookup.Computation<K, V, VR> row, DslStore store) {
         return new ComputedRows<>(above, row, false, store);
     }
 
@@ -87,7 +87,7 @@ final class ComputedRows<K, V, VR>
         private final boolean dropsEmptyChanges;
         private ProcessorContext<K, Change<VR>> next;
         private RowStore<K, VR> rows;
-        private Updates<K, VR> updates;
+        private UpdateForwarder<K, VR> updates;
 
         /// @param dropsEmptyChanges whether to drop an update whose old and new values are both null
         private Computing(boolean dropsEmptyChanges) {
@@ -99,7 +99,7 @@ final class ComputedRows<K, V, VR>
             next = context;
             if (store != null) {
                 rows = RowStore.of(context, store.name());
-                updates = new Updates<>(context, rows.store(), sendsOldValues);
+                updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
             }
         }
 

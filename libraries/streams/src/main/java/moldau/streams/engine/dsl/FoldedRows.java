@@ -12,10 +12,10 @@ import moldau.streams.state.ValueAndTimestamp;
 /// The table that results from a non-windowed aggregation of a stream.
 final class FoldedRows<K, V, A> implements Rows<K, A>, ProcessorSupplier<K, V, K, Change<A>> {
     private final Fold<K, V, A> fold;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
-    FoldedRows(Fold<K, V, A> fold, ChosenStore store) {
+    FoldedRows(Fold<K, V, A> fold, DslStore store) {
         this.fold = fold;
         this.store = store;
     }
@@ -49,13 +49,13 @@ final class FoldedRows<K, V, A> implements Rows<K, A>, ProcessorSupplier<K, V, K
     private final class Folding implements Processor<K, V, K, Change<A>> {
         private NodeContext task;
         private RowStore<K, A> rows;
-        private Updates<K, A> updates;
+        private UpdateForwarder<K, A> updates;
 
         @Override
         public void init(ProcessorContext<K, Change<A>> context) {
             task = (NodeContext) context;
             rows = RowStore.of(context, store.name());
-            updates = new Updates<>(context, rows.store(), sendsOldValues);
+            updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
         }
 
         @Override

@@ -8,26 +8,26 @@ import moldau.streams.state.ValueAndTimestamp;
 
 /// The step of a foreign-key join that responds to a new subscription with the current foreign row.
 record ForeignAnswer<KO, VO, K>(RowLookup.Source<KO, VO> rows)
-        implements ProcessorSupplier<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> {
+        implements ProcessorSupplier<K, Subscription.Keyed<KO, K>, K, Subscription.Response<VO>> {
     @Override
-    public Processor<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> get() {
+    public Processor<K, Subscription.Keyed<KO, K>, K, Subscription.Response<VO>> get() {
         return new Answering();
     }
 
     private final class Answering
-            implements Processor<K, Reference.Keyed<KO, K>, K, Reference.Answer<VO>> {
-        private ProcessorContext<K, Reference.Answer<VO>> next;
+            implements Processor<K, Subscription.Keyed<KO, K>, K, Subscription.Response<VO>> {
+        private ProcessorContext<K, Subscription.Response<VO>> next;
         private RowLookup<KO, VO> foreign;
 
         @Override
-        public void init(ProcessorContext<K, Reference.Answer<VO>> context) {
+        public void init(ProcessorContext<K, Subscription.Response<VO>> context) {
             next = context;
             foreign = rows.open(context);
         }
 
         @Override
-        public void process(Record<K, Reference.Keyed<KO, K>> record) {
-            Reference<K> reference = record.value().reference();
+        public void process(Record<K, Subscription.Keyed<KO, K>> record) {
+            Subscription<K> reference = record.value().reference();
             KO foreignKey = record.value().foreignKey();
             ValueAndTimestamp<VO> row = foreignKey == null ? null : foreign.get(foreignKey);
             boolean isAnswered = switch (reference.kind()) {
@@ -41,7 +41,7 @@ record ForeignAnswer<KO, VO, K>(RowLookup.Source<KO, VO> rows)
             VO value = row == null || reference.kind().isForgotten() ? null : row.value();
             long timestamp = row == null
                     ? record.timestamp() : Math.max(record.timestamp(), row.timestamp());
-            next.forward(record.withValue(new Reference.Answer<>(
+            next.forward(record.withValue(new Subscription.Response<>(
                     reference.hash(), value, reference.partition())).withTimestamp(timestamp));
         }
 

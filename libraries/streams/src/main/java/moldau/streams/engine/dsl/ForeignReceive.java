@@ -10,38 +10,38 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.state.StoreBuilder;
 
 /// Stores subscriptions in the foreign table's task, so that an update of a foreign row can find its subscribers.
-record ForeignReceive<KO, K>(String topic, ReferenceKeys<KO, K> keys, ChosenStore store)
-        implements ProcessorSupplier<KO, Reference<K>, K, Reference.Keyed<KO, K>> {
+record ForeignReceive<KO, K>(String topic, SubscriptionKeys<KO, K> keys, DslStore store)
+        implements ProcessorSupplier<KO, Subscription<K>, K, Subscription.Keyed<KO, K>> {
     @Override
     public Set<StoreBuilder<?>> stores() {
         return Set.of(store);
     }
 
     @Override
-    public Processor<KO, Reference<K>, K, Reference.Keyed<KO, K>> get() {
+    public Processor<KO, Subscription<K>, K, Subscription.Keyed<KO, K>> get() {
         return new Receiving();
     }
 
     private final class Receiving
-            implements Processor<KO, Reference<K>, K, Reference.Keyed<KO, K>> {
-        private ProcessorContext<K, Reference.Keyed<KO, K>> next;
-        private ReferenceKeys<KO, K> typed;
-        private ReferenceTopics topics;
-        private RowStore<Bytes, Reference<K>> references;
+            implements Processor<KO, Subscription<K>, K, Subscription.Keyed<KO, K>> {
+        private ProcessorContext<K, Subscription.Keyed<KO, K>> next;
+        private SubscriptionKeys<KO, K> typed;
+        private SubscriptionTopics topics;
+        private RowStore<Bytes, Subscription<K>> references;
 
         @Override
-        public void init(ProcessorContext<K, Reference.Keyed<KO, K>> context) {
+        public void init(ProcessorContext<K, Subscription.Keyed<KO, K>> context) {
             next = context;
             typed = keys.in(context);
-            topics = ReferenceTopics.of(context.applicationId(), topic);
+            topics = SubscriptionTopics.of(context.applicationId(), topic);
             references = RowStore.of(context, store.name());
         }
 
         @Override
-        public void process(Record<KO, Reference<K>> record) {
+        public void process(Record<KO, Subscription<K>> record) {
             KO foreignKey = record.key();
-            Reference<K> reference = record.value();
-            if (foreignKey == null && reference.kind() != Reference.Kind.KEEP_AND_ANSWER) {
+            Subscription<K> reference = record.value();
+            if (foreignKey == null && reference.kind() != Subscription.Kind.KEEP_AND_ANSWER) {
                 ((NodeContext) next).dropped();
                 return;
             }
@@ -50,7 +50,7 @@ record ForeignReceive<KO, K>(String topic, ReferenceKeys<KO, K> keys, ChosenStor
                         reference.kind().isForgotten() ? null : reference, record.timestamp());
             }
             next.forward(record.withKey(reference.primaryKey())
-                    .withValue(new Reference.Keyed<>(foreignKey, reference)));
+                    .withValue(new Subscription.Keyed<>(foreignKey, reference)));
         }
     }
 }

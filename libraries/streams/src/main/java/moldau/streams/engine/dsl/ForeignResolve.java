@@ -19,30 +19,30 @@ import moldau.streams.state.ValueAndTimestamp;
 record ForeignResolve<K, V, VO, VR>(
         RowLookup.Source<K, V> rows, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
         boolean isLeft, String topic, Serde<V> valueSerde)
-        implements ProcessorSupplier<K, Reference.Answer<VO>, K, VR> {
+        implements ProcessorSupplier<K, Subscription.Response<VO>, K, VR> {
     @Override
-    public Processor<K, Reference.Answer<VO>, K, VR> get() {
+    public Processor<K, Subscription.Response<VO>, K, VR> get() {
         return new Resolving();
     }
 
-    private final class Resolving implements Processor<K, Reference.Answer<VO>, K, VR> {
+    private final class Resolving implements Processor<K, Subscription.Response<VO>, K, VR> {
         private ProcessorContext<K, VR> next;
         private RowLookup<K, V> left;
         private Serializer<V> values;
-        private ReferenceTopics topics;
+        private SubscriptionTopics topics;
 
         @Override
         @SuppressWarnings("unchecked")
         public void init(ProcessorContext<K, VR> context) {
             next = context;
-            topics = ReferenceTopics.of(context.applicationId(), topic);
+            topics = SubscriptionTopics.of(context.applicationId(), topic);
             left = rows.open(context);
             values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
                     .serializer();
         }
 
         @Override
-        public void process(Record<K, Reference.Answer<VO>> record) {
+        public void process(Record<K, Subscription.Response<VO>> record) {
             ValueAndTimestamp<V> row = left.get(record.key());
             V value = row == null ? null : row.value();
             byte[] hash = value == null ? null

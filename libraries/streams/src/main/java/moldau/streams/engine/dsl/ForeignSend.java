@@ -18,19 +18,19 @@ import moldau.streams.processor.api.Record;
 record ForeignSend<K, V, KO>(
         Rows<K, V> rows, BiFunction<? super K, ? super V, ? extends KO> extractor, boolean isLeft,
         String topic, Serde<KO> keySerde, Serde<V> valueSerde)
-        implements ProcessorSupplier<K, Change<V>, KO, Reference<K>> {
+        implements ProcessorSupplier<K, Change<V>, KO, Subscription<K>> {
 
     @Override
-    public Processor<K, Change<V>, KO, Reference<K>> get() {
+    public Processor<K, Change<V>, KO, Subscription<K>> get() {
         return new Sending(rows.isVersioned());
     }
 
-    private final class Sending implements Processor<K, Change<V>, KO, Reference<K>> {
+    private final class Sending implements Processor<K, Change<V>, KO, Subscription<K>> {
         private final boolean isVersioned;
-        private ProcessorContext<KO, Reference<K>> next;
+        private ProcessorContext<KO, Subscription<K>> next;
         private Serializer<KO> keys;
         private Serializer<V> values;
-        private ReferenceTopics topics;
+        private SubscriptionTopics topics;
 
         private Sending(boolean isVersioned) {
             this.isVersioned = isVersioned;
@@ -38,9 +38,9 @@ record ForeignSend<K, V, KO>(
 
         @Override
         @SuppressWarnings("unchecked")
-        public void init(ProcessorContext<KO, Reference<K>> context) {
+        public void init(ProcessorContext<KO, Subscription<K>> context) {
             next = context;
-            topics = ReferenceTopics.of(context.applicationId(), topic);
+            topics = SubscriptionTopics.of(context.applicationId(), topic);
             keys = (keySerde != null ? keySerde : (Serde<KO>) context.keySerde()).serializer();
             values = (valueSerde != null ? valueSerde : (Serde<V>) context.valueSerde())
                     .serializer();
@@ -72,9 +72,9 @@ record ForeignSend<K, V, KO>(
         /// In a left join even a row with a null foreign key has a result. Its subscription is answered but not stored.
         private void sendLeft(Record<K, Change<V>> record, KO oldKey, KO newKey) {
             if (oldKey != null && !isSame(oldKey, newKey)) {
-                send(record, oldKey, Reference.Kind.FORGET);
+                send(record, oldKey, Subscription.Kind.FORGET);
             }
-            send(record, newKey, Reference.Kind.KEEP_AND_ANSWER);
+            send(record, newKey, Subscription.Kind.KEEP_AND_ANSWER);
         }
 
         private void sendInner(Record<K, Change<V>> record, KO oldKey, KO newKey) {
@@ -83,14 +83,14 @@ record ForeignSend<K, V, KO>(
                     ((NodeContext) next).dropped();
                 }
                 if (oldKey != null) {
-                    send(record, oldKey, Reference.Kind.FORGET_AND_ANSWER);
+                    send(record, oldKey, Subscription.Kind.FORGET_AND_ANSWER);
                 }
             } else if (oldKey != null && !isSame(oldKey, newKey)) {
-                send(record, oldKey, Reference.Kind.FORGET);
+                send(record, oldKey, Subscription.Kind.FORGET);
                 // The old join result is obsolete, so a tombstone is needed if the new foreign key has no match.
-                send(record, newKey, Reference.Kind.KEEP_AND_ANSWER);
+                send(record, newKey, Subscription.Kind.KEEP_AND_ANSWER);
             } else {
-                send(record, newKey, Reference.Kind.KEEP_AND_ANSWER_IF_FOUND);
+                send(record, newKey, Subscription.Kind.KEEP_AND_ANSWER_IF_FOUND);
             }
         }
 
@@ -99,11 +99,11 @@ record ForeignSend<K, V, KO>(
                     keys.serialize(topics.foreignKeys(), oldKey), keys.serialize(topics.foreignKeys(), newKey));
         }
 
-        private void send(Record<K, Change<V>> record, KO foreignKey, Reference.Kind kind) {
+        private void send(Record<K, Change<V>> record, KO foreignKey, Subscription.Kind kind) {
             V value = record.value().newValue();
             byte[] hash = value == null ? null
                     : Murmur3.hash(values.serialize(topics.hashedValues(), record.headers(), value));
-            next.forward(record.withKey(foreignKey).withValue(new Reference<>(
+            next.forward(record.withKey(foreignKey).withValue(new Subscription<>(
                     hash, kind, record.key(), ((NodeContext) next).origin().partition())));
         }
     }

@@ -18,23 +18,23 @@ import moldau.streams.state.ValueTimestampHeaders;
 
 /// Sends each update of a foreign row to all rows that refer to it.
 record ForeignUpdate<KO, VO, K>(
-        Rows<KO, VO> rows, String topic, ReferenceKeys<KO, K> keys, ChosenStore store)
-        implements ProcessorSupplier<KO, Change<VO>, K, Reference.Answer<VO>> {
+        Rows<KO, VO> rows, String topic, SubscriptionKeys<KO, K> keys, DslStore store)
+        implements ProcessorSupplier<KO, Change<VO>, K, Subscription.Response<VO>> {
     @Override
     public Set<StoreBuilder<?>> stores() {
         return Set.of(store);
     }
 
     @Override
-    public Processor<KO, Change<VO>, K, Reference.Answer<VO>> get() {
+    public Processor<KO, Change<VO>, K, Subscription.Response<VO>> get() {
         return new Updating(rows.isVersioned());
     }
 
-    private final class Updating implements Processor<KO, Change<VO>, K, Reference.Answer<VO>> {
+    private final class Updating implements Processor<KO, Change<VO>, K, Subscription.Response<VO>> {
         private final boolean isVersioned;
-        private ProcessorContext<K, Reference.Answer<VO>> next;
-        private ReferenceKeys<KO, K> typed;
-        private ReferenceTopics topics;
+        private ProcessorContext<K, Subscription.Response<VO>> next;
+        private SubscriptionKeys<KO, K> typed;
+        private SubscriptionTopics topics;
         private KeyValueStore<Bytes, ?> references;
 
         private Updating(boolean isVersioned) {
@@ -43,10 +43,10 @@ record ForeignUpdate<KO, VO, K>(
 
         @Override
         @SuppressWarnings("unchecked")
-        public void init(ProcessorContext<K, Reference.Answer<VO>> context) {
+        public void init(ProcessorContext<K, Subscription.Response<VO>> context) {
             next = context;
             typed = keys.in(context);
-            topics = ReferenceTopics.of(context.applicationId(), topic);
+            topics = SubscriptionTopics.of(context.applicationId(), topic);
             StateStore opened = context.getStateStore(store.name());
             references = (KeyValueStore<Bytes, ?>) opened;
         }
@@ -59,14 +59,14 @@ record ForeignUpdate<KO, VO, K>(
             }
             Bytes prefix = typed.prefix(topics, record.headers(), record.key());
             try (KeyValueIterator<Bytes, ?> found =
-                    references.range(prefix, ReferenceKeys.after(prefix))) {
+                    references.range(prefix, SubscriptionKeys.after(prefix))) {
                 while (found.hasNext()) {
                     KeyValue<Bytes, ?> entry = found.next();
                     // The range includes its upper bound, which does not have the prefix.
                     if (startsWith(entry.key, prefix)) {
-                        Reference<K> reference = reference(entry.value);
+                        Subscription<K> reference = reference(entry.value);
                         next.forward(record.withKey(reference.primaryKey())
-                                .withValue(new Reference.Answer<>(reference.hash(),
+                                .withValue(new Subscription.Response<>(reference.hash(),
                                         record.value().newValue(), reference.partition())));
                     }
                 }
@@ -74,9 +74,9 @@ record ForeignUpdate<KO, VO, K>(
         }
 
         @SuppressWarnings("unchecked")
-        private Reference<K> reference(Object stored) {
-            return stored instanceof ValueTimestampHeaders<?> row ? (Reference<K>) row.value()
-                    : ((ValueAndTimestamp<Reference<K>>) stored).value();
+        private Subscription<K> reference(Object stored) {
+            return stored instanceof ValueTimestampHeaders<?> row ? (Subscription<K>) row.value()
+                    : ((ValueAndTimestamp<Subscription<K>>) stored).value();
         }
 
         private static boolean startsWith(Bytes key, Bytes prefix) {

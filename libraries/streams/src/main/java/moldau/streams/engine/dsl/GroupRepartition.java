@@ -22,10 +22,10 @@ record GroupRepartition<K, V>(
         ChangeSerde<V> changes = new ChangeSerde<>(valueSerde);
         blueprint.repartitionTopic(topic, null);
         blueprint.add(new TopologyNode.Sink(sink, new TopologyNode.FixedTopic(topic),
-                new TopologyNode.Writing(Halves.serializer(keySerde), changes.serializer(), null),
+                new TopologyNode.Writing(NullableSerdes.serializer(keySerde), changes.serializer(), null),
                 parents));
         blueprint.add(new TopologyNode.Source(source, List.of(topic), null,
                 new TopologyNode.Reading(null, new FailOnInvalidTimestamp(),
-                        Halves.deserializer(keySerde), changes.deserializer())));
+                        NullableSerdes.deserializer(keySerde), changes.deserializer())));
     }
 }

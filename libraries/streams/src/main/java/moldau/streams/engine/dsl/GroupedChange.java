@@ -19,7 +19,7 @@ record GroupedChange<K, V, KR, VR>(
         KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR, ? extends VR>> mapper)
         implements ProcessorSupplier<K, Change<V>, KR, Change<VR>> {
     /// The `upgrade.from` versions that cannot read an old and a new value in one repartition record.
-    private static final Set<String> ONLY_HALVES = Set.of("2.4", "2.5", "2.6", "2.7", "2.8", "3.0",
+    private static final Set<String> SPLIT_UPDATE_VERSIONS = Set.of("2.4", "2.5", "2.6", "2.7", "2.8", "3.0",
             "3.1", "3.2", "3.3", "3.4");
 
     @Override
@@ -30,7 +30,7 @@ record GroupedChange<K, V, KR, VR>(
     private final class Grouping implements Processor<K, Change<V>, KR, Change<VR>> {
         private final boolean isVersioned;
         private ProcessorContext<KR, Change<VR>> next;
-        private boolean onlyHalves;
+        private boolean splitsUpdates;
 
         private Grouping(boolean isVersioned) {
             this.isVersioned = isVersioned;
@@ -40,8 +40,8 @@ record GroupedChange<K, V, KR, VR>(
         public void init(ProcessorContext<KR, Change<VR>> context) {
             next = context;
             Map<String, Object> settings = context.appConfigs();
-            onlyHalves = settings.get(StreamsConfig.UPGRADE_FROM_CONFIG) instanceof String from
-                    && ONLY_HALVES.contains(from);
+            splitsUpdates = settings.get(StreamsConfig.UPGRADE_FROM_CONFIG) instanceof String from
+                    && SPLIT_UPDATE_VERSIONS.contains(from);
         }
 
         @Override
@@ -57,7 +57,7 @@ record GroupedChange<K, V, KR, VR>(
             }
             KeyValue<? extends KR, ? extends VR> newRow = row(record.key(), change.newValue());
             KeyValue<? extends KR, ? extends VR> oldRow = row(record.key(), change.oldValue());
-            if (oldRow != null && newRow != null && !onlyHalves
+            if (oldRow != null && newRow != null && !splitsUpdates
                     && oldRow.key.equals(newRow.key)) {
                 next.forward(record.withKey((KR) newRow.key)
                         .withValue(new Change<VR>(newRow.value, oldRow.value)));

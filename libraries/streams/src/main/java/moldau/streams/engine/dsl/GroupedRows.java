@@ -13,10 +13,10 @@ import moldau.streams.state.ValueAndTimestamp;
 final class GroupedRows<K, V, A>
         implements Rows<K, A>, ProcessorSupplier<K, Change<V>, K, Change<A>> {
     private final TableFold<K, V, A> fold;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
-    GroupedRows(TableFold<K, V, A> fold, ChosenStore store) {
+    GroupedRows(TableFold<K, V, A> fold, DslStore store) {
         this.fold = fold;
         this.store = store;
     }
@@ -49,12 +49,12 @@ final class GroupedRows<K, V, A>
 
     private final class Folding implements Processor<K, Change<V>, K, Change<A>> {
         private RowStore<K, A> rows;
-        private Updates<K, A> updates;
+        private UpdateForwarder<K, A> updates;
 
         @Override
         public void init(ProcessorContext<K, Change<A>> context) {
             rows = RowStore.of(context, store.name());
-            updates = new Updates<>(context, rows.store(), sendsOldValues);
+            updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
         }
 
         @Override

@@ -74,9 +74,9 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
         Serde<K> keys = first(asked.keySerde(), at.keySerde());
         Serde<A> values = first(asked.valueSerde(), valueSerde);
         GroupedRows<K, V, A> rows =
-                new GroupedRows<>(fold, ChosenStores.rows(store, asked, keys, values));
+                new GroupedRows<>(fold, DslStores.rows(store, asked, keys, values));
         GraphPlace<K, A> place = at.repartitioned(at.graph().add(at.step(), repartition))
                 .then(name, GraphStep.Effect.NONE, rows, keys, values);
-        return new TableFlow<>(place, asked.storeName(), rows);
+        return new DslTable<>(place, asked.storeName(), rows);
     }
 }

@@ -15,10 +15,10 @@ import moldau.streams.state.ValueAndTimestamp;
 /// The result of a table-table join by primary key. Both inputs need stores; the result is materialized only if the
 /// application requests it.
 final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
-    private final TableFlow<K, V1> left;
-    private final TableFlow<K, V2> right;
+    private final DslTable<K, V1> left;
+    private final DslTable<K, V2> right;
     private final TableJoin<V1, V2, VR> join;
-    private final ChosenStore store;
+    private final DslStore store;
     private final String leftWorker;
     private final String rightWorker;
     private final String merge;
@@ -28,7 +28,7 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
 
     /// @param store null if the result is not materialized
     JoinedRows(
-            TableFlow<K, V1> left, TableFlow<K, V2> right, TableJoin<V1, V2, VR> join, ChosenStore store,
+            DslTable<K, V1> left, DslTable<K, V2> right, TableJoin<V1, V2, VR> join, DslStore store,
             String asked, Names names) {
         this.left = left;
         this.right = right;
@@ -145,12 +145,12 @@ final class JoinedRows<K, V1, V2, VR> implements Rows<K, VR>, GraphStep.Part {
 
     private final class Storing implements Processor<K, Change<VR>, K, Change<VR>> {
         private RowStore<K, VR> rows;
-        private Updates<K, VR> updates;
+        private UpdateForwarder<K, VR> updates;
 
         @Override
         public void init(ProcessorContext<K, Change<VR>> context) {
             rows = RowStore.of(context, store.name());
-            updates = new Updates<>(context, rows.store(), sendsOldValues);
+            updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
         }
 
         @Override

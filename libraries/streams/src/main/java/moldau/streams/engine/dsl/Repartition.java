@@ -91,11 +91,11 @@ final class Repartition implements GraphStep.Part {
         blueprint.add(new TopologyNode.Worker(
                 filter, Stateless.filter((key, _) -> all || key != null), parents));
         blueprint.add(new TopologyNode.Sink(sink, new TopologyNode.FixedTopic(topic),
-                new TopologyNode.Writing(Halves.serializer(keySerde), Halves.serializer(valueSerde),
+                new TopologyNode.Writing(NullableSerdes.serializer(keySerde), NullableSerdes.serializer(valueSerde),
                         partitioner),
                 List.of(filter)));
         blueprint.add(new TopologyNode.Source(source, List.of(topic), null,
                 new TopologyNode.Reading(null, new FailOnInvalidTimestamp(),
-                        Halves.deserializer(keySerde), Halves.deserializer(valueSerde))));
+                        NullableSerdes.deserializer(keySerde), NullableSerdes.deserializer(valueSerde))));
     }
 }

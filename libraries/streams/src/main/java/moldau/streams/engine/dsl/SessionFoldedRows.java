@@ -27,14 +27,14 @@ final class SessionFoldedRows<K, V, A>
     private final Merger<? super K, A> merger;
     private final SessionWindows windows;
     private final boolean whenClosed;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
     /// @param merger makes one result of two sessions
     /// @param whenClosed emits each session once, when it closes
     SessionFoldedRows(
             Fold<K, V, A> fold, Merger<? super K, A> merger, SessionWindows windows,
-            boolean whenClosed, ChosenStore store) {
+            boolean whenClosed, DslStore store) {
         this.fold = fold;
         this.merger = merger;
         this.windows = windows;
@@ -102,7 +102,7 @@ final class SessionFoldedRows<K, V, A>
         private ProcessorContext<Windowed<K>, Change<A>> next;
         private NodeContext task;
         private SessionRows<K, A> rows;
-        private Updates<Windowed<K>, A> updates;
+        private UpdateForwarder<Windowed<K>, A> updates;
         private ClosedWindows closing;
         private long streamTime = -1;
 
@@ -114,7 +114,7 @@ final class SessionFoldedRows<K, V, A>
             if (whenClosed) {
                 closing = new ClosedWindows(context, store);
             } else {
-                updates = new Updates<>(context, rows.store(), sendsOldValues,
+                updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues,
                         (session, _) -> session.window().end());
             }
         }

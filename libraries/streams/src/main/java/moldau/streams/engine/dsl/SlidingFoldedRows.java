@@ -32,12 +32,12 @@ final class SlidingFoldedRows<K, V, A>
     private final Fold<K, V, A> fold;
     private final SlidingWindows windows;
     private final boolean whenClosed;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
     /// @param whenClosed emits each window once, when it closes
     SlidingFoldedRows(
-            Fold<K, V, A> fold, SlidingWindows windows, boolean whenClosed, ChosenStore store) {
+            Fold<K, V, A> fold, SlidingWindows windows, boolean whenClosed, DslStore store) {
         this.fold = fold;
         this.windows = windows;
         this.whenClosed = whenClosed;

@@ -12,11 +12,11 @@ import moldau.streams.state.ValueAndTimestamp;
 /// A table that is read from a stream of updates. It is materialized if the application requests it, or if a downstream
 /// operator needs old values or lookups.
 final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, Change<V>> {
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean isStored;
     private boolean sendsOldValues;
 
-    SourceRows(ChosenStore store, boolean isStored) {
+    SourceRows(DslStore store, boolean isStored) {
         this.store = store;
         this.isStored = isStored;
     }
@@ -41,7 +41,7 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
         return store.isVersioned();
     }
 
-    ChosenStore store() {
+    DslStore store() {
         return store;
     }
 
@@ -81,13 +81,13 @@ final class SourceRows<K, V> implements Rows<K, V>, ProcessorSupplier<K, V, K, C
     private final class Storing implements Processor<K, V, K, Change<V>> {
         private NodeContext task;
         private RowStore<K, V> rows;
-        private Updates<K, V> updates;
+        private UpdateForwarder<K, V> updates;
 
         @Override
         public void init(ProcessorContext<K, Change<V>> context) {
             task = (NodeContext) context;
             rows = RowStore.of(context, store.name());
-            updates = new Updates<>(context, rows.store(), sendsOldValues);
+            updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
         }
 
         /// Unless the store is versioned, a later record overwrites the row even if its timestamp is older.

@@ -15,7 +15,7 @@ final class Stateless {
     }
 
     static <K, V> ProcessorSupplier<K, V, K, V> filter(Predicate<? super K, ? super V> predicate) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             if (predicate.test(record.key(), record.value())) {
                 next.forward(record);
             }
@@ -24,14 +24,14 @@ final class Stateless {
 
     static <K, V, KOut> ProcessorSupplier<K, V, KOut, V> selectKey(
             KeyValueMapper<? super K, ? super V, ? extends KOut> mapper) {
-        return Each.of((record, next) ->
+        return StatelessProcessor.of((record, next) ->
                 next.forward(record.withKey(mapper.apply(record.key(), record.value()))));
     }
 
     static <K, V, KOut, VOut> ProcessorSupplier<K, V, KOut, VOut> map(
             KeyValueMapper<? super K, ? super V,
                     ? extends KeyValue<? extends KOut, ? extends VOut>> mapper) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             KeyValue<? extends KOut, ? extends VOut> made =
                     mapper.apply(record.key(), record.value());
             Objects.requireNonNull(made,
@@ -44,7 +44,7 @@ final class Stateless {
             KeyValueMapper<? super K, ? super V,
                     ? extends Iterable<? extends KeyValue<? extends KOut, ? extends VOut>>> mapper
     ) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             var all = Objects.requireNonNull(mapper.apply(record.key(), record.value()),
                     "The function of flatMap() returned null. To emit no records, return an empty list.");
             for (KeyValue<? extends KOut, ? extends VOut> each : all) {
@@ -55,13 +55,13 @@ final class Stateless {
 
     static <K, V, VOut> ProcessorSupplier<K, V, K, VOut> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends VOut> mapper) {
-        return Each.of((record, next) ->
+        return StatelessProcessor.of((record, next) ->
                 next.forward(record.withValue(mapper.apply(record.key(), record.value()))));
     }
 
     static <K, V, VOut> ProcessorSupplier<K, V, K, VOut> flatMapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends VOut>> mapper) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             for (VOut value : mapper.apply(record.key(), record.value())) {
                 next.forward(record.withValue(value));
             }
@@ -70,7 +70,7 @@ final class Stateless {
 
     static <K, V> ProcessorSupplier<K, V, K, V> peek(
             ForeachAction<? super K, ? super V> action) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             action.apply(record.key(), record.value());
             next.forward(record);
         });
@@ -78,11 +78,11 @@ final class Stateless {
 
     static <K, V> ProcessorSupplier<K, V, Void, Void> foreach(
             ForeachAction<? super K, ? super V> action) {
-        return Each.of((record, _) -> action.apply(record.key(), record.value()));
+        return StatelessProcessor.of((record, _) -> action.apply(record.key(), record.value()));
     }
 
     static <K, V> ProcessorSupplier<K, V, K, V> pass() {
-        return Each.of((record, next) -> next.forward(record));
+        return StatelessProcessor.of((record, next) -> next.forward(record));
     }
 
     /// Forwards each record to the child of the first predicate that holds.
@@ -90,7 +90,7 @@ final class Stateless {
     /// @param children one for each predicate, and maybe one more for the rest
     static <K, V> ProcessorSupplier<K, V, K, V> branch(
             List<Predicate<? super K, ? super V>> predicates, List<String> children) {
-        return Each.of((record, next) -> {
+        return StatelessProcessor.of((record, next) -> {
             int i = 0;
             while (i < predicates.size()
                     && !predicates.get(i).test(record.key(), record.value())) {

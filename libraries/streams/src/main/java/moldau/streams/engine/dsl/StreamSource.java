@@ -26,8 +26,8 @@ record StreamSource(String name, Set<String> topics, Pattern pattern, Consumed<?
 
     static TopologyNode.Reading reading(Consumed<?, ?> consumed) {
         return new TopologyNode.Reading(consumed.resetPolicy(), consumed.timestampExtractor(),
-                Halves.deserializer(consumed.keySerde()),
-                Halves.deserializer(consumed.valueSerde()));
+                NullableSerdes.deserializer(consumed.keySerde()),
+                NullableSerdes.deserializer(consumed.valueSerde()));
     }
 
     boolean readsTheSameAs(StreamSource other) {

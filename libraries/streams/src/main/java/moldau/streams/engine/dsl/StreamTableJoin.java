@@ -35,7 +35,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     private Waiting<K, V> waiting;
 
     /// The join's grace period, and the store that buffers stream records during it.
-    private record Waiting<K, V>(long graceMs, Rows<?, ?> table, StoreBuilder<WaitingRecords<K, V>> store) {
+    private record Waiting<K, V>(long graceMs, Rows<?, ?> table, StoreBuilder<JoinGraceBuffer<K, V>> store) {
     }
 
     /// @param isLeft whether records without a row have a result
@@ -59,7 +59,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
         if (!table.inheritsVersions()) needVersions(table);
         String store = name + "-Buffer";
         waiting = new Waiting<>(grace.toMillis(), table, new StoreBuild<>(store, Changelog.COMPACTED,
-                build -> new WaitingRecords<>(store, build.loggingEnabled(), keySerde, valueSerde)));
+                build -> new JoinGraceBuffer<>(store, build.loggingEnabled(), keySerde, valueSerde)));
         return store;
     }
 
@@ -71,7 +71,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     }
 
     private void needHistory(StoreBuilder<?> store) {
-        if (store instanceof ChosenStore chosen && chosen.isVersioned() && chosen.historyMs() < waiting.graceMs) {
+        if (store instanceof DslStore chosen && chosen.isVersioned() && chosen.historyMs() < waiting.graceMs) {
             throw new IllegalArgumentException("The join's grace period is " + waiting.graceMs + " ms for the table"
                     + " of " + name + ", but store " + store.name() + " keeps versions for only " + chosen.historyMs()
                     + " ms. Increase its history retention, or shorten the grace period.");
@@ -105,7 +105,7 @@ final class StreamTableJoin<K, V, KT, VT, VOut>
     private final class Joining implements Processor<K, V, K, VOut> {
         private ProcessorContext<K, VOut> next;
         private RowLookup<KT, VT> table;
-        private WaitingRecords<K, V> buffer;
+        private JoinGraceBuffer<K, V> buffer;
         private long streamTime = -1;
 
         @Override

@@ -47,7 +47,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     private Serde<K> keySerde;
     private Serde<V> valueSerde;
     private final Map<Bytes, Slot> slots = new HashMap<>();
-    private final TreeMap<Slot, HeldUpdate> updates = new TreeMap<>();
+    private final TreeMap<Slot, BufferedUpdate> updates = new TreeMap<>();
     private final Set<Bytes> changed = new LinkedHashSet<>();
     private StoreContext context;
     private StoreMeters meters = StoreMeters.NONE;
@@ -86,7 +86,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         Slot slot = slots.get(keyBytes);
         byte[] prior = slot == null ? oldValue : updates.get(slot).prior();
         put(slot != null ? slot : new Slot(time, keyBytes),
-                new HeldUpdate(origin, prior, oldValue, bytes(change.newValue())));
+                new BufferedUpdate(origin, prior, oldValue, bytes(change.newValue())));
         if (logging) {
             changed.add(keyBytes);
         }
@@ -108,16 +108,16 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
                 ? null : valueSerde.deserializer().deserialize(context.changelog(name), bytes);
     }
 
-    private void put(Slot slot, HeldUpdate update) {
+    private void put(Slot slot, BufferedUpdate update) {
         slots.put(slot.key, slot);
-        HeldUpdate before = updates.put(slot, update);
+        BufferedUpdate before = updates.put(slot, update);
         size += size(slot, update) - (before == null ? 0 : size(slot, before));
         rawBytes += rawBytes(update) - (before == null ? 0 : rawBytes(before));
         meters.buffered(updates.size(), size);
         settle();
     }
 
-    private static long rawBytes(HeldUpdate update) {
+    private static long rawBytes(BufferedUpdate update) {
         byte[] key = update.origin().sourceRawKey();
         byte[] value = update.origin().sourceRawValue();
         return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
@@ -134,15 +134,15 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         return context.cache().isOverrun();
     }
 
-    private static long size(Slot slot, HeldUpdate update) {
+    private static long size(Slot slot, BufferedUpdate update) {
         return Long.BYTES + slot.key.get().length + update.size();
     }
 
     /// Evicts updates, oldest first, while the condition holds.
     void takeWhile(BooleanSupplier condition, Taker<K, V> taker) {
         while (!updates.isEmpty() && condition.getAsBoolean()) {
-            Map.Entry<Slot, HeldUpdate> first = updates.firstEntry();
-            HeldUpdate update = first.getValue();
+            Map.Entry<Slot, BufferedUpdate> first = updates.firstEntry();
+            BufferedUpdate update = first.getValue();
             K key = keySerde.deserializer().deserialize(
                     context.changelog(name), first.getKey().key.get());
             taker.take(key, new Change<>(value(update.newValue()), value(update.oldValue())),
@@ -155,7 +155,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
     }
 
     private void remove(Slot slot) {
-        HeldUpdate update = updates.remove(slot);
+        BufferedUpdate update = updates.remove(slot);
         size -= size(slot, update);
         rawBytes -= rawBytes(update);
         slots.remove(slot.key);
@@ -218,7 +218,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
             return;
         }
         ByteBuffer bytes = ByteBuffer.wrap(value);
-        HeldUpdate update = HeldUpdate.read(bytes);
+        BufferedUpdate update = BufferedUpdate.read(bytes);
         put(slot != null ? slot : new Slot(bytes.getLong(), keyBytes), update);
     }
 

@@ -16,9 +16,9 @@ import moldau.streams.state.WindowStore;
 sealed interface TimeOrSliding {
     /// Makes the rows of an aggregation by these windows.
     <K, V, A> WindowedRows<K, A> rows(
-            Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store);
+            Fold<K, V, A> fold, EmitStrategy emitStrategy, DslStore store);
 
-    <K, A> ChosenStore store(
+    <K, A> DslStore store(
             String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
             EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde);
 
@@ -48,15 +48,15 @@ sealed interface TimeOrSliding {
     record Time(Windows<?> windows) implements TimeOrSliding {
         @Override
         public <K, V, A> WindowedRows<K, A> rows(
-                Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store) {
+                Fold<K, V, A> fold, EmitStrategy emitStrategy, DslStore store) {
             return new WindowFoldedRows<>(fold, windows, whenClosed(emitStrategy), store);
         }
 
         @Override
-        public <K, A> ChosenStore store(
+        public <K, A> DslStore store(
                 String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
                 EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
-            return ChosenStores.windows(name, asked, new ChosenStores.Windowing(windows.size(),
+            return DslStores.windows(name, asked, new DslStores.Windowing(windows.size(),
                     Times.sum(windows.size(), graceMs()), false, emitStrategy), keySerde, valueSerde);
         }
 
@@ -75,17 +75,17 @@ sealed interface TimeOrSliding {
     record Sliding(SlidingWindows windows) implements TimeOrSliding {
         @Override
         public <K, V, A> WindowedRows<K, A> rows(
-                Fold<K, V, A> fold, EmitStrategy emitStrategy, ChosenStore store) {
+                Fold<K, V, A> fold, EmitStrategy emitStrategy, DslStore store) {
             return new SlidingFoldedRows<>(fold, windows, whenClosed(emitStrategy), store);
         }
 
         /// The retention is twice the window size plus grace, because a new record reads windows that started that
         /// early.
         @Override
-        public <K, A> ChosenStore store(
+        public <K, A> DslStore store(
                 String name, Materialized<K, A, WindowStore<Bytes, byte[]>> asked,
                 EmitStrategy emitStrategy, Serde<K> keySerde, Serde<A> valueSerde) {
-            return ChosenStores.windows(name, asked, new ChosenStores.Windowing(sizeMs(),
+            return DslStores.windows(name, asked, new DslStores.Windowing(sizeMs(),
                     Times.sum(Times.sum(sizeMs(), sizeMs()), graceMs()), true, emitStrategy), keySerde, valueSerde);
         }
 

@@ -18,7 +18,7 @@ final class TransformedRows<K, V, VR>
         implements Rows<K, VR>, ProcessorSupplier<K, Change<V>, K, Change<VR>> {
     private final Rows<K, V> above;
     private final ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier;
-    private final ChosenStore store;
+    private final DslStore store;
     private final Set<String> otherStores;
     private boolean sendsOldValues;
 
@@ -27,7 +27,7 @@ final class TransformedRows<K, V, VR>
     TransformedRows(
             Rows<K, V> above,
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> supplier,
-            ChosenStore store, Set<String> otherStores) {
+            DslStore store, Set<String> otherStores) {
         this.above = above;
         this.supplier = supplier;
         this.store = store;
@@ -144,7 +144,7 @@ final class TransformedRows<K, V, VR>
         private ProcessorContext<K, Change<VR>> next;
         private ValueTransformerWithKey<? super K, ? super V, ? extends VR> transformer;
         private RowStore<K, VR> rows;
-        private Updates<K, VR> updates;
+        private UpdateForwarder<K, VR> updates;
 
         @Override
         public void init(ProcessorContext<K, Change<VR>> context) {
@@ -152,7 +152,7 @@ final class TransformedRows<K, V, VR>
             transformer = open(context);
             if (store != null) {
                 rows = RowStore.of(context, store.name());
-                updates = new Updates<>(context, rows.store(), sendsOldValues);
+                updates = new UpdateForwarder<>(context, rows.store(), sendsOldValues);
             }
         }
 

@@ -27,8 +27,8 @@ final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaul
 
     @Override
     public Serializer<Unmatched.Key<K>> serializer() {
-        return new Wrapped.Writer<>(this, (topic, headers, data) -> {
-            byte[] key = Wrapped.bytes(keySerde, topic, headers, data.key());
+        return new WrappingSerdes.Writer<>(this, (topic, headers, data) -> {
+            byte[] key = WrappingSerdes.bytes(keySerde, topic, headers, data.key());
             return ByteBuffer.allocate(KEY_AT + key.length).putLong(data.timestamp())
                     .put((byte) (data.isLeft() ? 1 : 0)).put(key).array();
         });
@@ -36,10 +36,10 @@ final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaul
 
     @Override
     public Deserializer<Unmatched.Key<K>> deserializer() {
-        return new Wrapped.Reader<>(this, (topic, headers, data) -> {
+        return new WrappingSerdes.Reader<>(this, (topic, headers, data) -> {
             ByteBuffer buffer = ByteBuffer.wrap(data);
             return new Unmatched.Key<>(buffer.getLong(), buffer.get() == 1,
-                    Wrapped.object(keySerde, topic, headers,
+                    WrappingSerdes.object(keySerde, topic, headers,
                             Arrays.copyOfRange(data, KEY_AT, data.length)));
         });
     }

@@ -37,7 +37,7 @@ final class UnmatchedValuesSerde<V1, V2>
 
     @Override
     public Serializer<List<Unmatched.Value<?>>> serializer() {
-        return new Wrapped.Writer<>(this, (topic, headers, data) -> {
+        return new WrappingSerdes.Writer<>(this, (topic, headers, data) -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             bytes.writeBytes(ByteBuffer.allocate(1 + Integer.BYTES)
                     .put(VARIABLE_SIZE).putInt(data.size()).array());
@@ -53,13 +53,13 @@ final class UnmatchedValuesSerde<V1, V2>
 
     @SuppressWarnings("unchecked")
     private byte[] bytes(String topic, Headers headers, Unmatched.Value<?> value) {
-        return value.isLeft() ? Wrapped.bytes(leftSerde, topic, headers, (V1) value.value())
-                : Wrapped.bytes(rightSerde, topic, headers, (V2) value.value());
+        return value.isLeft() ? WrappingSerdes.bytes(leftSerde, topic, headers, (V1) value.value())
+                : WrappingSerdes.bytes(rightSerde, topic, headers, (V2) value.value());
     }
 
     @Override
     public Deserializer<List<Unmatched.Value<?>>> deserializer() {
-        return new Wrapped.Reader<>(this, (topic, headers, data) -> {
+        return new WrappingSerdes.Reader<>(this, (topic, headers, data) -> {
             ByteBuffer buffer = ByteBuffer.wrap(data);
             buffer.get();
             int count = buffer.getInt();
@@ -69,8 +69,8 @@ final class UnmatchedValuesSerde<V1, V2>
                 boolean isLeft = buffer.get() == 1;
                 buffer.get(value);
                 values.add(new Unmatched.Value<>(isLeft, isLeft
-                        ? Wrapped.object(leftSerde, topic, headers, value)
-                        : Wrapped.object(rightSerde, topic, headers, value)));
+                        ? WrappingSerdes.object(leftSerde, topic, headers, value)
+                        : WrappingSerdes.object(rightSerde, topic, headers, value)));
             }
             return values;
         });

@@ -22,12 +22,12 @@ final class WindowFoldedRows<K, V, A>
     private final Fold<K, V, A> fold;
     private final Windows<?> windows;
     private final boolean whenClosed;
-    private final ChosenStore store;
+    private final DslStore store;
     private boolean sendsOldValues;
 
     /// @param whenClosed emits each window once, when it closes
     WindowFoldedRows(
-            Fold<K, V, A> fold, Windows<?> windows, boolean whenClosed, ChosenStore store) {
+            Fold<K, V, A> fold, Windows<?> windows, boolean whenClosed, DslStore store) {
         this.fold = fold;
         this.windows = windows;
         this.whenClosed = whenClosed;

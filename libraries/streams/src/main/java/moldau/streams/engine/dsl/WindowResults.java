@@ -14,7 +14,7 @@ final class WindowResults<K, A> {
     private final ProcessorContext<Windowed<K>, Change<A>> next;
     private final WindowRows<K, A> rows;
     /// Null if results are emitted when windows close.
-    private final Updates<Windowed<K>, A> updates;
+    private final UpdateForwarder<Windowed<K>, A> updates;
     /// Null if results are emitted with every update.
     private final ClosedWindows closing;
 
@@ -24,7 +24,7 @@ final class WindowResults<K, A> {
             ClosedWindows closing, boolean withOldValues) {
         this.next = next;
         this.rows = rows;
-        this.updates = closing != null ? null : new Updates<>(next, rows.store(), withOldValues);
+        this.updates = closing != null ? null : new UpdateForwarder<>(next, rows.store(), withOldValues);
         this.closing = closing;
     }
 

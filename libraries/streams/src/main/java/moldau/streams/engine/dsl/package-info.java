@@ -4,6 +4,6 @@
 /// [moldau.streams.engine.topology.TopologyDraft]. Generated names use one running index and must stay stable, because
 /// changelogs and repartition topics are named after them.
 ///
-/// Read [Flow] (streams) and [TableFlow] (tables) first. The processors are in this package too: [Rows] is the operator
-/// that produces a table, and [Change] is an update that it forwards.
+/// Read [DslStream] (streams) and [DslTable] (tables) first. The processors are in this package too: [Rows] is the
+/// operator that produces a table, and [Change] is an update that it forwards.
 package moldau.streams.engine.dsl;

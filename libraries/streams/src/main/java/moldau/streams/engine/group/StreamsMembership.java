@@ -76,11 +76,11 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     /// Whether the coordinator may know this member.
     private boolean isKnown;
     private boolean startsRound;
-    private boolean asksForTheEnd;
-    private Roles told = Roles.NONE;
+    private boolean requestsShutdown;
+    private Roles assigned = Roles.NONE;
     private Roles held = Roles.NONE;
     /// The owned tasks that were last reported to the coordinator. Null if they must be sent again.
-    private Roles said;
+    private Roles reported;
     /// The task offsets for the next heartbeat. Null if there are no new ones.
     private List<TaskOffset> offsets;
     private long offsetsAtMs = Long.MAX_VALUE;
@@ -133,8 +133,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
 
     /// Called when the thread has dropped its tasks. It reopens them after a heartbeat confirms that it still owns
     /// them.
-    public void startRound(boolean asksForTheEnd) {
-        this.asksForTheEnd |= asksForTheEnd;
+    public void startRound(boolean requestsShutdown) {
+        this.requestsShutdown |= requestsShutdown;
         startsRound = true;
         hurry();
     }
@@ -161,7 +161,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     @Override
     public long dueMs() {
         if (unanswered != null || state == State.OUT || state == State.EXPELLED) return Long.MAX_VALUE;
-        return said == null ? notBeforeMs : Math.max(beatAtMs, notBeforeMs);
+        return reported == null ? notBeforeMs : Math.max(beatAtMs, notBeforeMs);
     }
 
     @Override
@@ -170,15 +170,15 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         // The endpoint is always sent, because Kafka's broker clears it when a heartbeat omits it.
         var request = (state == State.JOINING ? introduction : bare().withUserEndpoint(introduction.userEndpoint()))
                 .withMemberEpoch(epoch).withEndpointInformationEpoch(endpointsEpoch).withTaskOffsets(offsets);
-        Roles claimed = held.with(told);
-        if (!claimed.equals(said)) {
+        Roles claimed = held.with(assigned);
+        if (!claimed.equals(reported)) {
             request = request.withActiveTasks(rows(claimed.active)).withStandbyTasks(rows(claimed.standby))
                     .withWarmupTasks(rows(claimed.warmup));
         }
-        unanswered = request.withShutdownApplication(asksForTheEnd);
+        unanswered = request.withShutdownApplication(requestsShutdown);
         isUnansweredOfRound = startsRound;
         startsRound = false;
-        said = claimed;
+        reported = claimed;
         offsets = null;
         isKnown = true;
         sentMs = nowMs;
@@ -189,7 +189,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     private StreamsGroupHeartbeatRequest bare() {
         return StreamsGroupHeartbeatRequest.DEFAULT.withGroupId(introduction.groupId())
                 .withMemberId(introduction.memberId()).withInstanceId(introduction.instanceId())
-                .withShutdownApplication(asksForTheEnd);
+                .withShutdownApplication(requestsShutdown);
     }
 
     private static List<StreamsGroupHeartbeatRequest.Tasks> rows(Set<TaskId> tasks) {
@@ -214,7 +214,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     public void failed(StreamsGroupHeartbeatRequest request, long nowMs) {
         if (request != unanswered) return;
         unanswered = null;
-        said = null;
+        reported = null;
         startsRound |= isUnansweredOfRound;
         notBeforeMs = nowMs + backoffMs;
     }
@@ -236,7 +236,8 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         if (isUnansweredOfRound) round++;
         if (answer.status() != null) statuses = answer.status();
         if (answer.activeTasks() != null) {
-            told = new Roles(tasks(answer.activeTasks()), tasks(answer.standbyTasks()), tasks(answer.warmupTasks()));
+            assigned = new Roles(
+                    tasks(answer.activeTasks()), tasks(answer.standbyTasks()), tasks(answer.warmupTasks()));
         }
         if (answer.partitionsByUserEndpoint() != null) endpoints = answer.partitionsByUserEndpoint();
         endpointsEpoch = answer.endpointInformationEpoch();
@@ -268,10 +269,10 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         boolean isToEnd = has(SHUTDOWN_APPLICATION);
         boolean waits = has(MISSING_SOURCE_TOPICS) || has(INCORRECTLY_PARTITIONED_TOPICS)
                 || has(MISSING_INTERNAL_TOPICS) || has(ASSIGNMENT_DELAYED);
-        if (waits && !isToEnd && told.equals(Roles.NONE) && held.equals(Roles.NONE)) return null;
-        var orders = new Orders(told, endpoints, epoch, round, isToEnd);
+        if (waits && !isToEnd && assigned.equals(Roles.NONE) && held.equals(Roles.NONE)) return null;
+        var orders = new Orders(assigned, endpoints, epoch, round, isToEnd);
         if (orders.equals(obeyed)) return null;
-        held = held.with(told);
+        held = held.with(assigned);
         return orders;
     }
 
@@ -283,7 +284,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         if (!orders.tasks.equals(held) && offsetIntervalMs > 0) offsetsAtMs = Long.MIN_VALUE;
         obeyed = orders;
         held = orders.tasks;
-        if (!held.with(told).equals(said)) hurry();
+        if (!held.with(assigned).equals(reported)) hurry();
     }
 
     /// Leaves the group because the thread has exceeded `max.poll.interval.ms`.
@@ -293,7 +294,7 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     public StreamsGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
         out(State.EXPELLED);
-        return farewell(introduction.instanceId() != null);
+        return leaveRequest(introduction.instanceId() != null);
     }
 
     /// The tasks that were lost are closed, so the member may join again.
@@ -307,10 +308,10 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
     /// @return the leave heartbeat to send; null if the coordinator does not know the member
     public StreamsGroupHeartbeatRequest leave(boolean isBack) {
         out(State.OUT);
-        return isKnown ? farewell(isBack) : null;
+        return isKnown ? leaveRequest(isBack) : null;
     }
 
-    private StreamsGroupHeartbeatRequest farewell(boolean isBack) {
+    private StreamsGroupHeartbeatRequest leaveRequest(boolean isBack) {
         isKnown = isBack && state != State.OUT;
         return bare().withMemberEpoch(isBack ? IS_AWAY : LEAVES);
     }
@@ -319,9 +320,9 @@ public final class StreamsMembership implements HeartbeatSchedule<StreamsGroupHe
         state = next;
         tenure++;
         round++;
-        told = Roles.NONE;
+        assigned = Roles.NONE;
         held = Roles.NONE;
-        said = null;
+        reported = null;
         offsets = null;
         offsetIntervalMs = 0;
         statuses = List.of();

@@ -14,7 +14,7 @@ import java.util.concurrent.Semaphore;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.store.CommittedReads;
-import moldau.streams.engine.store.Meaning;
+import moldau.streams.engine.store.StoreCodec;
 import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.errors.UnknownStateStoreException;
 import org.eclipse.jetty.http.UriCompliance;
@@ -55,8 +55,8 @@ public final class QueryServer implements AutoCloseable {
     private final Set<String> names = ConcurrentHashMap.newKeySet();
     private final Semaphore listeners = new Semaphore(LISTENERS_MAX);
     private volatile boolean isEnding;
-    private volatile StorePages pages;
-    private ShownInstance shown;
+    private volatile StoreResponses pages;
+    private QueryableInstance shown;
 
     private QueryServer(Server server) {
         this.server = server;
@@ -110,10 +110,10 @@ public final class QueryServer implements AutoCloseable {
         return ((ServerConnector) server.getConnectors()[0]).getLocalPort();
     }
 
-    public void show(ShownInstance shown) {
+    public void show(QueryableInstance shown) {
         names.add(shown.self().host());
         this.shown = shown;
-        this.pages = new StorePages(shown, peers);
+        this.pages = new StoreResponses(shown, peers);
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class QueryServer implements AutoCloseable {
                 callback.succeeded();
             } catch (QueryRefusal refusal) {
                 refuse(request, response, refusal.status, refusal.getMessage(), callback);
-            } catch (StorePages.PeersRefusal refusal) {
+            } catch (StoreResponses.PeersRefusal refusal) {
                 send(request, response, refusal.answer.status(), refusal.answer.body(), callback);
             } catch (UnknownStateStoreException unknown) {
                 refuse(request, response, 404, unknown.getMessage(), callback);
@@ -171,7 +171,7 @@ public final class QueryServer implements AutoCloseable {
         // A browser reconnects when an event stream ends, but never after another status than 200.
         if (wantsEvents(request) && (status == 500 || status == 503)) {
             response.getHeaders().put("Content-Type", EVENT_STREAM);
-            response.write(true, ByteBuffer.wrap(Changes.failure(json)), callback);
+            response.write(true, ByteBuffer.wrap(ChangeStream.failure(json)), callback);
             return;
         }
         response.setStatus(status);
@@ -221,14 +221,14 @@ public final class QueryServer implements AutoCloseable {
         if (!shown.isLogged(store)) {
             throw new QueryRefusal(409, "store " + store + " has no changelog to follow: it is withLoggingDisabled");
         }
-        Meaning<?, ?> meaning = shown.meaning(store);
+        StoreCodec<?, ?> meaning = shown.meaning(store);
         if (meaning == null) throw RowReader.custom(store);
         byte[] key = text == null ? null : meaning.keyBytes(RowReader.key(meaning, text));
         List<TopicPartition> changelog = shown.changelog(store, key);
         if (!listeners.tryAcquire()) throw new QueryRefusal(503, LISTENERS_MAX + " are listening already");
         try (Consumer reader = shown.reader()) {
             String lastId = request.getHeaders().get("Last-Event-ID");
-            Changes changes = new Changes(response, reader, changelog, lastId);
+            ChangeStream changes = new ChangeStream(response, reader, changelog, lastId);
             byte[] now = changes.isResumed() ? null : now(request, store, text, asked);
             response.getHeaders().put("Content-Type", EVENT_STREAM);
             if (now != null) changes.tell(now);
@@ -245,7 +245,7 @@ public final class QueryServer implements AutoCloseable {
         } catch (QueryRefusal refusal) {
             if (refusal.status == 404) return null;
             throw refusal;
-        } catch (StorePages.PeersRefusal refusal) {
+        } catch (StoreResponses.PeersRefusal refusal) {
             if (refusal.answer.status() == 404) return null;
             throw refusal;
         }

@@ -6,7 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
-import moldau.streams.engine.store.Meaning;
+import moldau.streams.engine.store.StoreCodec;
 import moldau.streams.kstream.Windowed;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -31,7 +31,7 @@ final class RowJson {
     }
 
     /// @param more JSON arrays of rows that other instances returned
-    static byte[] rows(List<StoreRow> rows, Meaning<?, ?> meaning, List<byte[]> more, int limit) {
+    static byte[] rows(List<StoreRow> rows, StoreCodec<?, ?> meaning, List<byte[]> more, int limit) {
         return written(json -> {
             json.writeStartArray();
             int count = 0;
@@ -67,7 +67,7 @@ final class RowJson {
         } while (depth > 0);
     }
 
-    static void write(JsonGenerator json, StoreRow row, Meaning<?, ?> meaning) {
+    static void write(JsonGenerator json, StoreRow row, StoreCodec<?, ?> meaning) {
         json.writeStartObject();
         json.writeName("key");
         if (row.key() instanceof Windowed<?> windowed) {

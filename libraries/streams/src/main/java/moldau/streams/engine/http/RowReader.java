@@ -3,7 +3,7 @@ package moldau.streams.engine.http;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.streams.KeyValue;
-import moldau.streams.engine.store.Meaning;
+import moldau.streams.engine.store.StoreCodec;
 import moldau.streams.errors.StateStoreMigratedException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.KeyValueIterator;
@@ -15,12 +15,12 @@ import moldau.streams.state.WindowStore;
 /// Reads rows from the local partitions of any built-in type of store.
 final class RowReader {
     private final List<StateStore> partitions;
-    private final Meaning<?, ?> meaning;
+    private final StoreCodec<?, ?> meaning;
 
     /// @param partitions at least one
     RowReader(List<StateStore> partitions) {
         this.partitions = partitions;
-        this.meaning = Meaning.of(partitions.getFirst());
+        this.meaning = StoreCodec.of(partitions.getFirst());
         if (meaning == null) throw custom(partitions.getFirst().name());
     }
 
@@ -29,7 +29,7 @@ final class RowReader {
                 "store " + store + " is a custom store; only the library's stores can be queried over HTTP");
     }
 
-    Meaning<?, ?> meaning() {
+    StoreCodec<?, ?> meaning() {
         return meaning;
     }
 
@@ -42,7 +42,7 @@ final class RowReader {
     }
 
     /// @throws QueryRefusal if the text cannot be parsed as a key of the store
-    static Object key(Meaning<?, ?> meaning, String text) {
+    static Object key(StoreCodec<?, ?> meaning, String text) {
         try {
             return meaning.key(text);
         } catch (Exception unreadable) {

@@ -9,8 +9,8 @@ import java.util.Map;
 /// @param since the earliest window start or session end, in epoch milliseconds
 /// @param until the latest start of a window or session
 /// @param limit the maximum number of rows
-/// @param withCopies whether stale results from a standby replica are acceptable
-record StoreRequest(String from, String to, long since, long until, int limit, boolean withCopies) {
+/// @param includesStale whether stale results from a standby replica are acceptable
+record StoreRequest(String from, String to, long since, long until, int limit, boolean includesStale) {
     static final int LIMIT = 1_000;
     private static final int LIMIT_MAX = 100_000;
 

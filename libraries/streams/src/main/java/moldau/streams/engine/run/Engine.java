@@ -96,7 +96,7 @@ public final class Engine {
     private ProgramHooks hooks;
     private volatile Application application;
     private volatile InstanceQueries queries;
-    private volatile Overview overview;
+    private volatile InstanceOverview overview;
     private QueryEndpoint served;
     /// Null until the stream threads have been started.
     private volatile Thread cleaner;
@@ -108,7 +108,7 @@ public final class Engine {
     public Engine(StreamsConfig config, Topology topology, KafkaClientSupplier supplier, LongSupplier wallMs) {
         this.config = config;
         this.topology = topology;
-        this.hooks = new ProgramHooks(supplier, wallMs, SilentListener.LISTENER, SilentListener.LISTENER);
+        this.hooks = new ProgramHooks(supplier, wallMs, NoOpListener.LISTENER, NoOpListener.LISTENER);
         Settings settings = config.settings();
         String id = settings.get(StreamsSettings.APPLICATION_ID);
         TopologyPlan plan = topology.blueprint().plan(config, List.of());
@@ -130,7 +130,7 @@ public final class Engine {
         this.clientId = given.isEmpty() ? id + "-" + UUID.randomUUID() : given;
         this.lifecycle = new Lifecycle("stream-client [" + clientId + "]");
         this.metrics = new InstanceMetrics(clientId, config.originals());
-        Overview.show(metrics, clientId, id, topology, lifecycle::state, this::aliveThreads, failedThreads);
+        InstanceOverview.show(metrics, clientId, id, topology, lifecycle::state, this::aliveThreads, failedThreads);
         this.memory = new InstanceMemory(config);
         memory.show(metrics, clientId);
     }
@@ -207,7 +207,7 @@ public final class Engine {
             throw new IllegalStateException("An instance can be started only once; this one is " + lifecycle.state()
                     + ". Create a new KafkaStreams to start again.");
         }
-        FirstHeap.giveBack();
+        InitialHeap.giveBack();
         directory.open();
         try {
             directory.deleteOlderThan(config.settings().get(StreamsSettings.STATE_CLEANUP_DIR_MAX_AGE_MS));
@@ -222,7 +222,7 @@ public final class Engine {
             directory.close();
             throw failure;
         }
-        overview = new Overview(clientId, application);
+        overview = new InstanceOverview(clientId, application);
         queries = new InstanceQueries(application::lastPlan, application.hosts(),
                 application.globals()::stores, () -> application.ownTasks().complete(shown()), application::counts,
                 config.defaultInteractiveQueryIsolationLevel());
@@ -347,7 +347,7 @@ public final class Engine {
         }
 
         @Override
-        public void copiesCaughtUp() {
+        public void standbysCaughtUp() {
             haveCopiesCaughtUp.set(true);
         }
 
@@ -528,7 +528,7 @@ public final class Engine {
 
     public Set<ThreadMetadata> threads() {
         if (cleaner != null || !states.isEmpty()) return overview.threads(states());
-        return lifecycle.isOver() ? Set.of() : Overview.unstarted(clientId, threadCount);
+        return lifecycle.isOver() ? Set.of() : InstanceOverview.unstarted(clientId, threadCount);
     }
 
     public Map<MetricName, ? extends Metric> metrics() {

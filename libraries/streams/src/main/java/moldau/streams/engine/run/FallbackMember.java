@@ -12,16 +12,16 @@ import moldau.client.engine.group.GroupMember;
 /// other instances of the application still use the classic protocol. This allows a rolling upgrade.
 final class FallbackMember implements GroupMember {
     private final Supplier<GroupMember> classic;
-    private final Consumer<String> fallen;
+    private final Consumer<String> onFallback;
     private volatile GroupMember member;
     private Supplier<List<String>> topics;
     private Assignor assignor;
 
-    /// @param fallen called with the reason when the member falls back to the classic protocol
-    FallbackMember(StreamsGroupMember first, Supplier<GroupMember> classic, Consumer<String> fallen) {
+    /// @param onFallback called with the reason when the member falls back to the classic protocol
+    FallbackMember(StreamsGroupMember first, Supplier<GroupMember> classic, Consumer<String> onFallback) {
         this.member = first;
         this.classic = classic;
-        this.fallen = fallen;
+        this.onFallback = onFallback;
     }
 
     @Override
@@ -29,7 +29,7 @@ final class FallbackMember implements GroupMember {
         try {
             member.polled();
         } catch (StreamsGroupMember.NotTaken refusal) {
-            fallen.accept(refusal.getMessage());
+            onFallback.accept(refusal.getMessage());
             member.close();
             member = classic.get();
             member.subscribe(topics, assignor);

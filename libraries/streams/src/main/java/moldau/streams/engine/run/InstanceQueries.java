@@ -128,32 +128,32 @@ final class InstanceQueries {
 
     /// Returns the local partitions of a store of any type.
     ///
-    /// @param withCopies whether to include standby and restoring tasks
-    List<StateStore> partitions(String store, boolean withCopies) {
+    /// @param includesStale whether to include standby and restoring tasks
+    List<StateStore> partitions(String store, boolean includesStale) {
         mustBeKnown(store);
         StoreQueryParameters<StateStore> asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY);
-        return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
+        return find(includesStale ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
     }
 
     /// Returns only the local partition to which a key belongs.
     ///
     /// @param choose picks the key's partition, given the partition count
-    List<StateStore> partition(String store, IntUnaryOperator choose, boolean withCopies) {
+    List<StateStore> partition(String store, IntUnaryOperator choose, boolean includesStale) {
         int count = count(plan.get().sourceTopicsOf(store));
         if (count == 0) throw new StreamsRebalancingException("The tasks of store " + store + " are not assigned yet");
-        return partition(store, choose.applyAsInt(count), withCopies);
+        return partition(store, choose.applyAsInt(count), includesStale);
     }
 
-    private List<StateStore> partition(String store, int partition, boolean withCopies) {
+    private List<StateStore> partition(String store, int partition, boolean includesStale) {
         var asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY).withPartition(partition);
-        return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
+        return find(includesStale ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
     }
 
     /// The partitions of a store that are assigned to this instance. Those of all instances are the whole store.
     ///
-    /// @param withCopies whether those count that do not run yet
+    /// @param includesStale whether those count that do not run yet
     /// @throws InvalidStateStoreException if one of them cannot be read, or a partition is assigned to no instance
-    List<StateStore> share(String store, HostInfo self, boolean withCopies) {
+    List<StateStore> share(String store, HostInfo self, boolean includesStale) {
         mustBeKnown(store);
         Set<String> topics = new HashSet<>();
         for (SubTopology each : plan.get().subTopologies()) {
@@ -169,7 +169,7 @@ final class InstanceQueries {
                 throw new StreamsRebalancingException(
                         "Partition " + partition + " of store " + store + " is on no known instance");
             }
-            if (holders.contains(self)) share.addAll(partition(store, partition, withCopies));
+            if (holders.contains(self)) share.addAll(partition(store, partition, includesStale));
         }
         return share;
     }

@@ -12,11 +12,11 @@ record ProgramHooks(KafkaClientSupplier supplier, LongSupplier wallMs, StateRest
         StandbyUpdateListener standbyListener) {
     ProgramHooks withRestoreListener(StateRestoreListener listener) {
         return new ProgramHooks(supplier, wallMs,
-                listener == null ? SilentListener.LISTENER : new GuardedListeners.Restore(listener), standbyListener);
+                listener == null ? NoOpListener.LISTENER : new GuardedListeners.Restore(listener), standbyListener);
     }
 
     ProgramHooks withStandbyListener(StandbyUpdateListener listener) {
         return new ProgramHooks(supplier, wallMs, restoreListener,
-                listener == null ? SilentListener.LISTENER : new GuardedListeners.Standby(listener));
+                listener == null ? NoOpListener.LISTENER : new GuardedListeners.Standby(listener));
     }
 }

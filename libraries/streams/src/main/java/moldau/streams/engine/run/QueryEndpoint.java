@@ -17,8 +17,8 @@ import moldau.streams.KeyQueryMetadata;
 import moldau.streams.StreamsMetadata;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.http.QueryServer;
-import moldau.streams.engine.http.ShownInstance;
-import moldau.streams.engine.store.Meaning;
+import moldau.streams.engine.http.QueryableInstance;
+import moldau.streams.engine.store.StoreCodec;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
@@ -27,12 +27,12 @@ import moldau.streams.state.HostInfo;
 import moldau.streams.state.StoreBuilder;
 
 /// Serves this instance's stores over HTTP if `moldau.query.port` is set.
-final class QueryEndpoint implements ShownInstance, AutoCloseable {
+final class QueryEndpoint implements QueryableInstance, AutoCloseable {
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::", "[::]");
 
     private final QueryServer server;
     private final String endpoint;
-    private final Map<String, Meaning<?, ?>> meanings = new ConcurrentHashMap<>();
+    private final Map<String, StoreCodec<?, ?>> meanings = new ConcurrentHashMap<>();
     private Application application;
     private InstanceQueries queries;
 
@@ -87,18 +87,18 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
     }
 
     @Override
-    public List<StateStore> here(String store, boolean withCopies) {
-        return queries.partitions(store, withCopies);
+    public List<StateStore> here(String store, boolean includesStale) {
+        return queries.partitions(store, includesStale);
     }
 
     @Override
-    public List<StateStore> here(String store, byte[] key, boolean withCopies) {
-        return queries.partition(store, count -> Murmur2.partition(key, count), withCopies);
+    public List<StateStore> here(String store, byte[] key, boolean includesStale) {
+        return queries.partition(store, count -> Murmur2.partition(key, count), includesStale);
     }
 
     @Override
-    public List<StateStore> share(String store, boolean withCopies) {
-        return queries.share(store, self(), withCopies);
+    public List<StateStore> share(String store, boolean includesStale) {
+        return queries.share(store, self(), includesStale);
     }
 
     @Override
@@ -141,10 +141,10 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
     }
 
     @Override
-    public Meaning<?, ?> meaning(String store) {
+    public StoreCodec<?, ?> meaning(String store) {
         TopologyPlan plan = application.lastPlan();
         return meanings.computeIfAbsent(store,
-                _ -> Meaning.of(builder(plan, store), application.config(), changelogTopic(plan, store)));
+                _ -> StoreCodec.of(builder(plan, store), application.config(), changelogTopic(plan, store)));
     }
 
     private static StoreBuilder<?> builder(TopologyPlan plan, String store) {

@@ -33,7 +33,7 @@ final class Refusals {
             ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
             UnknownProducerIdException.class, InvalidTxnStateException.class, StaleMemberEpochException.class);
     /// Errors that would recur for every record, so that a handler that continues would drop them all.
-    private static final List<Class<?>> HOPELESS = List.of(AuthenticationException.class,
+    private static final List<Class<?>> FATAL = List.of(AuthenticationException.class,
             AuthorizationException.class, SecurityDisabledException.class, InvalidTopicException.class,
             UnknownServerException.class, SerializationException.class, OffsetMetadataTooLarge.class,
             IllegalStateException.class);
@@ -48,7 +48,7 @@ final class Refusals {
 
     /// Whether a send failure is fatal to the thread, regardless of the exception handler.
     static boolean isHopeless(Throwable failure) {
-        return HOPELESS.stream().anyMatch(each -> isCausedBy(failure, each));
+        return FATAL.stream().anyMatch(each -> isCausedBy(failure, each));
     }
 
     /// Whether two exceptions have the same root cause, as all failed sends of one transaction do.

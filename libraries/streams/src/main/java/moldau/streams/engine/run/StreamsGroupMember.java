@@ -40,7 +40,7 @@ final class StreamsGroupMember implements GroupMember {
     /// How long a rejected join is retried, because the cause may be members of the previous process that are still
     /// being removed. It is also how long a group status must persist before it is logged.
     private static final long SETTLE_MS = 3_000;
-    private static final long FAREWELL_MS = 3_000;
+    private static final long LEAVE_TIMEOUT_MS = 3_000;
 
     private final ConsumerContext context;
     private final Links links;
@@ -121,8 +121,8 @@ final class StreamsGroupMember implements GroupMember {
 
     @Override
     public void rejoin() {
-        boolean asksForTheEnd = tasks.asksForTheEnd();
-        change(() -> membership.startRound(asksForTheEnd));
+        boolean requestsShutdown = tasks.requestsShutdown();
+        change(() -> membership.startRound(requestsShutdown));
     }
 
     @Override
@@ -211,19 +211,19 @@ final class StreamsGroupMember implements GroupMember {
             synchronized (membership) {
                 if (!membership.answered(request, answer, links.nowMs())) return;
                 if (error == Errors.NONE) note(membership.statuses(), sentMs, answer.heartbeatIntervalMs());
-                else judge(request, error, answer.errorMessage());
+                else onError(request, error, answer.errorMessage());
             }
             context.inbox().nudge();
         }
 
         @Override
         public void refused(StreamsGroupHeartbeatRequest request, RuntimeException why) {
-            if (request != null && why instanceof Refused refused) judge(request, refused.code(), refused.words());
+            if (request != null && why instanceof Refused refused) onError(request, refused.code(), refused.words());
             else sender.fail(why);
         }
     }
 
-    private void judge(StreamsGroupHeartbeatRequest request, short error, String words) {
+    private void onError(StreamsGroupHeartbeatRequest request, short error, String words) {
         if (Errors.retriable(error) || StreamsMembership.isExpulsion(request, error)) return;
         boolean joins = request.topology() != null;
         if (refusedSinceMs < 0) refusedSinceMs = links.nowMs();
@@ -271,13 +271,13 @@ final class StreamsGroupMember implements GroupMember {
     /// A static member must send a temporary leave, or its successor could not take over the instance id.
     @Override
     public void close() {
-        if (instanceId != null) leave(true, links.nowMs() + FAREWELL_MS);
+        if (instanceId != null) leave(true, links.nowMs() + LEAVE_TIMEOUT_MS);
         sender.close();
     }
 
     private void leave(boolean isBack, long deadlineMs) {
-        StreamsGroupHeartbeatRequest farewell = locked(() -> membership.leave(isBack));
+        StreamsGroupHeartbeatRequest leaveRequest = locked(() -> membership.leave(isBack));
         sender.close();
-        sender.leave(farewell, deadlineMs);
+        sender.leave(leaveRequest, deadlineMs);
     }
 }

@@ -125,8 +125,8 @@ final class StreamsGroupTasks {
         return topics.stream().filter(all::contains).map(each -> (short) all.indexOf(each)).sorted().toList();
     }
 
-    boolean asksForTheEnd() {
-        return member.asksForTheEnd();
+    boolean requestsShutdown() {
+        return member.requestsShutdown();
     }
 
     Map<TaskId, Long> offsetSums() {

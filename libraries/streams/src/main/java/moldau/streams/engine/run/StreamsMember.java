@@ -61,7 +61,7 @@ final class StreamsMember implements Assignor {
         error = ThreadAssignment.SHUT_DOWN;
     }
 
-    boolean asksForTheEnd() {
+    boolean requestsShutdown() {
         return error == ThreadAssignment.SHUT_DOWN;
     }
 

@@ -26,8 +26,8 @@ final class TaskWork {
     private static final long TAIL_MS = 500;
     private static final Duration TAIL_WAIT = Duration.ofMillis(50);
     /// The interval between reports of active tasks' restore progress. A shorter restoration is not reported.
-    private static final long TELL_FILLING_MS = 3_000;
-    private static final long TELL_MOVES_MS = 500;
+    private static final long RESTORE_REPORT_MS = 3_000;
+    private static final long MOVE_REPORT_MS = 500;
     private static final long IDLE_SEND_MS = 5;
     /// A poll that returns this many records suggests that more input is waiting.
     private static final int MANY_RECORDS = 500;
@@ -51,10 +51,10 @@ final class TaskWork {
     private final boolean sendsWhenIdle;
     private long commitAtMs;
     private long standbyAtMs;
-    private long tellFillingAtMs;
-    private long tellMovesAtMs;
+    private long restoreReportAtMs;
+    private long moveReportAtMs;
     private long sentAtMs;
-    private int cameCount;
+    private int polledCount;
 
     TaskWork(Application application, ThreadWatch watch, TaskConsumer consumer, RecordSender sender,
             StoreRestorer restorer, Tasks tasks, ThreadMemory memory, ThreadMeters meters) {
@@ -81,7 +81,7 @@ final class TaskWork {
         List<PolledRecords> came = consumer.poll(sendInTime(timeout));
         long pollNanos = clock.nowNanos() - fromNanos;
         application.metrics().tick(clock.nowMs());
-        cameCount = 0;
+        polledCount = 0;
         // The consumer's position is past all polled records, so if one task fails, the others must still get theirs.
         Cleanup adding = new Cleanup();
         for (PolledRecords each : came) {
@@ -91,11 +91,11 @@ final class TaskWork {
                 consumer.pause(List.of(each.partition()));
                 continue;
             }
-            cameCount += each.records().size();
+            polledCount += each.records().size();
             reader.progress.received(each.partition(), each.records().getLast().offset());
             adding.run(() -> reader.task.add(each.partition(), each.records()));
         }
-        meters.polled(cameCount, pollNanos);
+        meters.polled(polledCount, pollNanos);
         adding.rethrow();
     }
 
@@ -107,7 +107,7 @@ final class TaskWork {
         if (!sendsWhenIdle || !sender.isHolding()) return timeout;
         long nowMs = clock.nowMs();
         long leftMs = sentAtMs + IDLE_SEND_MS - nowMs;
-        if (leftMs <= 0 && cameCount < MANY_RECORDS) {
+        if (leftMs <= 0 && polledCount < MANY_RECORDS) {
             sentAtMs = nowMs;
             sender.sendNow();
             return timeout;
@@ -146,18 +146,18 @@ final class TaskWork {
             tasks.wipeThoseAheadOfLogs();
             if (restorer.hasCaughtUp()) {
                 tasks.standbysCaughtUp();
-                watch.copiesCaughtUp();
+                watch.standbysCaughtUp();
             }
         }
-        if (nowMs >= tellMovesAtMs) {
-            tellMovesAtMs = nowMs + TELL_MOVES_MS;
+        if (nowMs >= moveReportAtMs) {
+            moveReportAtMs = nowMs + MOVE_REPORT_MS;
             tasks.tellMoves(coming);
         }
         tasks.startComplete(isPaused);
         if (!isUrgent) {
-            tellFillingAtMs = nowMs + TELL_FILLING_MS;
-        } else if (nowMs >= tellFillingAtMs) {
-            tellFillingAtMs = nowMs + TELL_FILLING_MS;
+            restoreReportAtMs = nowMs + RESTORE_REPORT_MS;
+        } else if (nowMs >= restoreReportAtMs) {
+            restoreReportAtMs = nowMs + RESTORE_REPORT_MS;
             tasks.tellFilling();
         }
     }

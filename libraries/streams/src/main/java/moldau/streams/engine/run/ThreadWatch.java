@@ -13,7 +13,7 @@ interface ThreadWatch {
     void isMember(TaskLoop thread, String memberId);
 
     /// Reports that the thread's standby tasks have caught up.
-    void copiesCaughtUp();
+    void standbysCaughtUp();
 
     /// Whether any thread's standby tasks have caught up since the last call.
     boolean haveCopiesCaughtUp();

@@ -48,7 +48,7 @@ final class DiskEntries implements KeyValueIterator<Bytes, byte[]> {
 
     /// Overlays these entries with uncommitted writes, which must have the same order and the database's value format.
     KeyValueIterator<Bytes, byte[]> below(Iterator<KeyValue<Bytes, byte[]>> changes) {
-        return new Merged<>(this, new Iterator<>() {
+        return new MergedIterator<>(this, new Iterator<>() {
             @Override
             public boolean hasNext() {
                 return changes.hasNext();

@@ -15,7 +15,7 @@ import moldau.streams.state.KeyValueStore;
 final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final DiskSingle database;
     private final DiskLifecycle lifecycle;
-    private DiskBase base;
+    private DiskDatabase base;
 
     DiskKeyValues(String name, ValueLayout layout) {
         this.database = new DiskSingle(name, _ -> true);
@@ -103,7 +103,7 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingSto
             P prefix, PS prefixKeySerializer) {
         Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
         Bytes after = Ranges.after(from);
-        return new Until<>(base.range(from.get(), bytes(after), false),
+        return new TakeWhileIterator<>(base.range(from.get(), bytes(after), false),
                 key -> after == null || key.compareTo(after) < 0);
     }
 

@@ -41,7 +41,7 @@ final class DiskMemory {
     private boolean hasWarned;
     private boolean isClosed;
 
-    private record Held(DiskBase base, long bytes) {}
+    private record Held(DiskDatabase base, long bytes) {}
 
     private DiskMemory(MemoryShares shares) {
         long basesBytes = Math.min(BASES_BYTES_MAX, shares.disk() / 2);
@@ -108,7 +108,9 @@ final class DiskMemory {
 
     private List<Held> memtables() {
         List<Held> all = new ArrayList<>();
-        for (DiskBase each : OpenBases.ALL) if (each.memory() == this) all.add(new Held(each, each.memtableBytes()));
+        for (DiskDatabase each : OpenDatabases.ALL) {
+            if (each.memory() == this) all.add(new Held(each, each.memtableBytes()));
+        }
         return all;
     }
 

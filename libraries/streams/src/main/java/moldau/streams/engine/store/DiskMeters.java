@@ -28,11 +28,11 @@ final class DiskMeters {
     /// For a database outside of any store.
     static final DiskMeters NONE = new DiskMeters(null, "", List::of);
 
-    private final Supplier<Collection<DiskBase>> bases;
+    private final Supplier<Collection<DiskDatabase>> bases;
     private Statistics statistics;
 
     /// @param bases supplies the store's current databases; called from any thread
-    DiskMeters(StateStoreContext context, String store, Supplier<Collection<DiskBase>> bases) {
+    DiskMeters(StateStoreContext context, String store, Supplier<Collection<DiskDatabase>> bases) {
         this.bases = bases;
         StoreMeters meters = context instanceof StoreContext own ? own.meters(store) : StoreMeters.NONE;
         MetricGroup group = meters.group().orElse(null);
@@ -75,7 +75,7 @@ final class DiskMeters {
                 .average("write-stall-duration-avg", "The same for each write.", stalledMicros,
                         ticker(TickerType.WRITE_DONE_BY_SELF))
                 .gauge("number-open-files", "SST files that are open.",
-                        () -> bases.get().stream().mapToLong(DiskBase::fileCount).sum())
+                        () -> bases.get().stream().mapToLong(DiskDatabase::fileCount).sum())
                 .gauge("number-file-errors-total", "Files that could not be opened.",
                         ticker(TickerType.NO_FILE_ERRORS));
         ratio(group, "memtable", TickerType.MEMTABLE_HIT, TickerType.MEMTABLE_MISS);

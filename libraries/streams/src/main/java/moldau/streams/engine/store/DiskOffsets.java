@@ -18,7 +18,7 @@ public final class DiskOffsets {
     public static Map<TopicPartition, Long> of(File taskDirectory) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         try {
-            DiskBase.load();
+            DiskDatabase.load();
             for (File store : inside(taskDirectory)) {
                 for (File database : inside(store)) DiskReadOnly.addOffsets(database, offsets);
             }

@@ -22,9 +22,10 @@ final class DiskRules {
     ///
     /// @param opening opens the database in `directory`
     /// @throws CorruptStoreException if it is corrupt; it is closed then
-    static DiskBase openChecked(File directory, StoreRecovery recovery, DiskErrors errors, Supplier<DiskBase> opening) {
+    static DiskDatabase openChecked(
+            File directory, StoreRecovery recovery, DiskErrors errors, Supplier<DiskDatabase> opening) {
         if (DiskFamilies.hasLostCurrent(directory)) throw errors.corruption("the file CURRENT is missing", null);
-        DiskBase base = opening.get();
+        DiskDatabase base = opening.get();
         try {
             // A store that cannot be rebuilt is not verified, because with one bad block it is better than no store.
             if (recovery.isRebuildable() && DiskFamilies.tableBytes(directory) <= VERIFIED_BYTES_MAX) base.verify();
@@ -36,7 +37,7 @@ final class DiskRules {
     }
 
     /// Closes a database whose initialization has failed, which would otherwise stay locked until the process exits.
-    static RuntimeException abandoned(DiskBase base, RuntimeException failure) {
+    static RuntimeException abandoned(DiskDatabase base, RuntimeException failure) {
         try {
             base.abandon();
         } catch (RuntimeException also) {
@@ -47,7 +48,7 @@ final class DiskRules {
 
     /// Under exactly-once, content may hold changes of a transaction that was never committed,
     /// unless its status says otherwise.
-    static boolean mustBeWiped(StateStoreContext context, DiskBase base) {
+    static boolean mustBeWiped(StateStoreContext context, DiskDatabase base) {
         Object guarantee = context.appConfigs().get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG);
         return StreamsConfig.EXACTLY_ONCE_V2.equals(guarantee) && base.isUncertain();
     }
@@ -66,7 +67,7 @@ final class DiskRules {
     /// Enables write buffering if the database belongs to a task, which commits.
     ///
     /// @param changelogOffsets the initial offsets of a new database; no earlier changelog record belongs in it
-    static void begin(StateStoreContext context, DiskBase base, Map<TopicPartition, Long> changelogOffsets) {
+    static void begin(StateStoreContext context, DiskDatabase base, Map<TopicPartition, Long> changelogOffsets) {
         if (hasCommits(context)) base.hold(((StoreContext) context).waitingBytesMax(), changelogOffsets);
         else base.begin();
     }

@@ -37,9 +37,9 @@ final class DiskSegments implements DiskDatabases {
     private final String layout;
     /// The maximum age of the entries that reads return.
     private final long shownMs;
-    private final ConcurrentSkipListMap<Long, DiskBase> segments = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Long, DiskDatabase> segments = new ConcurrentSkipListMap<>();
     /// Segments that have expired by an uncommitted stream time. They are kept, because reprocessing would need them.
-    private final ConcurrentSkipListMap<Long, DiskBase> expired = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<Long, DiskDatabase> expired = new ConcurrentSkipListMap<>();
     /// The segments created since the last commit. Neither a `READ_COMMITTED` query nor a restart needs their contents.
     private final Set<Long> uncommitted = new HashSet<>();
     private final StorePosition progress = new StorePosition();
@@ -83,11 +83,11 @@ final class DiskSegments implements DiskDatabases {
         if (!openAll(found, recovery) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) deleteAll();
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
             // Untrusted segments are deleted last, so that the wipe is repeated if the process crashes in between.
-            segments.values().stream().sorted(Comparator.comparing(DiskBase::isUncertain)).toList()
-                    .forEach(DiskBase::destroy);
+            segments.values().stream().sorted(Comparator.comparing(DiskDatabase::isUncertain)).toList()
+                    .forEach(DiskDatabase::destroy);
             segments.clear();
         }
-        for (DiskBase each : segments.values()) {
+        for (DiskDatabase each : segments.values()) {
             progress.merge(each.position());
             DiskRules.begin(context, each, Map.of());
             each.noteLayout(layout);
@@ -108,7 +108,7 @@ final class DiskSegments implements DiskDatabases {
                 fit = false;
                 continue;
             }
-            DiskBase segment = DiskRules.openChecked(new File(directory, each), recovery, errors, () -> base(id));
+            DiskDatabase segment = DiskRules.openChecked(new File(directory, each), recovery, errors, () -> base(id));
             segments.put(id, segment);
             fit &= segment.mayHaveLayout(layout);
             if (segment.isUnused()) segments.remove(id).destroy();
@@ -126,8 +126,8 @@ final class DiskSegments implements DiskDatabases {
         }
     }
 
-    private DiskBase base(long id) {
-        return new DiskBase(errors, new File(directory, fileName(id)), values, context.appConfigs(), meters);
+    private DiskDatabase base(long id) {
+        return new DiskDatabase(errors, new File(directory, fileName(id)), values, context.appConfigs(), meters);
     }
 
     private String fileName(long id) {
@@ -147,13 +147,13 @@ final class DiskSegments implements DiskDatabases {
     /// Advances the store's observed stream time, and expires the segments that are out of retention.
     ///
     /// @return the segment for this time, created if necessary; null if it has expired
-    DiskBase at(long time) {
+    DiskDatabase at(long time) {
         observe(time);
         long oldest = Math.floorDiv(observedMs - retentionMs, segmentMs);
         while (!segments.isEmpty() && segments.firstKey() < oldest) expire(segments.firstKey());
         long id = Math.floorDiv(time, segmentMs);
         if (id < oldest) return null;
-        DiskBase segment = segments.get(id);
+        DiskDatabase segment = segments.get(id);
         if (segment == null) {
             segment = base(id);
             try {
@@ -171,7 +171,7 @@ final class DiskSegments implements DiskDatabases {
     /// Expires a segment. One with committed data is kept until the next commit. A newer one is deleted right away,
     /// because a single commit interval can cover years of a topic's history.
     private void expire(long id) {
-        DiskBase segment = segments.get(id);
+        DiskDatabase segment = segments.get(id);
         expired.put(id, segment);
         segments.remove(id);
         boolean isNew = uncommitted.remove(id);
@@ -184,11 +184,11 @@ final class DiskSegments implements DiskDatabases {
     }
 
     /// The database that has entries of this time; null if there is none.
-    DiskBase find(long time) {
+    DiskDatabase find(long time) {
         return time < live() ? null : shown().get(Math.floorDiv(time, segmentMs));
     }
 
-    private NavigableMap<Long, DiskBase> shown() {
+    private NavigableMap<Long, DiskDatabase> shown() {
         return CommittedReads.areAsked() ? all() : segments;
     }
 
@@ -198,16 +198,16 @@ final class DiskSegments implements DiskDatabases {
         long first = Math.floorDiv(Math.max(timeFrom, 0), segmentMs);
         long last = Math.floorDiv(timeTo, segmentMs);
         if (last < first) return new StoreEntries<>(Collections.emptyIterator());
-        NavigableMap<Long, DiskBase> part = shown().subMap(first, true, last, true);
+        NavigableMap<Long, DiskDatabase> part = shown().subMap(first, true, last, true);
         List<Supplier<KeyValueIterator<Bytes, byte[]>>> parts = new ArrayList<>();
-        for (DiskBase each : (backwards ? part.descendingMap() : part).values()) {
+        for (DiskDatabase each : (backwards ? part.descendingMap() : part).values()) {
             parts.add(() -> range(each, from, to, backwards));
         }
-        return new Chained<>(parts);
+        return new ChainedIterator<>(parts);
     }
 
     /// A database may expire before an iterator gets to it.
-    private KeyValueIterator<Bytes, byte[]> range(DiskBase segment, byte[] from, byte[] to, boolean backwards) {
+    private KeyValueIterator<Bytes, byte[]> range(DiskDatabase segment, byte[] from, byte[] to, boolean backwards) {
         try {
             return segment.range(from, to, backwards);
         } catch (InvalidStateStoreException closed) {
@@ -218,14 +218,14 @@ final class DiskSegments implements DiskDatabases {
 
     @Override
     public void flush() {
-        for (DiskBase each : segments.values()) each.flush();
+        for (DiskDatabase each : segments.values()) each.flush();
     }
 
     @Override
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
         synchronized (progress) {
             Position position = progress.position();
-            for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
+            for (DiskDatabase each : segments.values()) each.commit(changelogOffsets, position);
             if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
             committedMs = observedMs;
             progress.committed(position);
@@ -244,12 +244,12 @@ final class DiskSegments implements DiskDatabases {
         segments.putAll(expired);
         expired.clear();
         observedMs = committedMs;
-        for (DiskBase each : segments.values()) each.discard();
+        for (DiskDatabase each : segments.values()) each.discard();
     }
 
     /// Returns all segments by id, including expired ones that the next commit deletes.
-    private NavigableMap<Long, DiskBase> all() {
-        NavigableMap<Long, DiskBase> all = new TreeMap<>(segments);
+    private NavigableMap<Long, DiskDatabase> all() {
+        NavigableMap<Long, DiskDatabase> all = new TreeMap<>(segments);
         all.putAll(expired);
         return all;
     }
@@ -257,24 +257,24 @@ final class DiskSegments implements DiskDatabases {
     @Override
     public long uncommittedBytes() {
         long bytes = 0;
-        for (DiskBase each : segments.values()) bytes += each.uncommittedBytes();
-        for (DiskBase each : expired.values()) bytes += each.uncommittedBytes();
+        for (DiskDatabase each : segments.values()) bytes += each.uncommittedBytes();
+        for (DiskDatabase each : expired.values()) bytes += each.uncommittedBytes();
         return bytes;
     }
 
     @Override
     public boolean hasOnlyCommitted() {
-        return all().values().stream().allMatch(DiskBase::hasOnlyCommitted);
+        return all().values().stream().allMatch(DiskDatabase::hasOnlyCommitted);
     }
 
     @Override
     public void hurry() {
-        all().values().forEach(DiskBase::hurry);
+        all().values().forEach(DiskDatabase::hurry);
     }
 
     @Override
     public void verify() {
-        all().values().forEach(DiskBase::verify);
+        all().values().forEach(DiskDatabase::verify);
     }
 
     @Override
@@ -295,7 +295,7 @@ final class DiskSegments implements DiskDatabases {
         boolean hasFoundMore;
         do {
             hasFoundMore = false;
-            for (Map.Entry<Long, DiskBase> each : all().entrySet()) {
+            for (Map.Entry<Long, DiskDatabase> each : all().entrySet()) {
                 if (!seen.add(each.getKey())) continue;
                 hasFoundMore = true;
                 try {
@@ -312,7 +312,7 @@ final class DiskSegments implements DiskDatabases {
     @Override
     public Long committedOffset(TopicPartition changelog) {
         Long least = null;
-        for (DiskBase each : segments.values()) {
+        for (DiskDatabase each : segments.values()) {
             Long offset = each.committedOffset(changelog);
             if (offset == null) return null;
             if (least == null || offset < least) least = offset;
@@ -322,18 +322,18 @@ final class DiskSegments implements DiskDatabases {
 
     @Override
     public void close() {
-        end(DiskBase::close);
+        end(DiskDatabase::close);
     }
 
     @Override
     public void abandon() {
-        end(DiskBase::abandon);
+        end(DiskDatabase::abandon);
     }
 
-    private void end(Consumer<DiskBase> how) {
+    private void end(Consumer<DiskDatabase> how) {
         isOpen = false;
         RuntimeException first = null;
-        for (DiskBase each : all().values()) {
+        for (DiskDatabase each : all().values()) {
             try {
                 how.accept(each);
             } catch (RuntimeException failure) {

@@ -39,7 +39,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
                 (segment, each) -> put(segment, SessionKey.read(each.key), each.value)));
     }
 
-    private void put(DiskBase segment, Windowed<Bytes> session, byte[] value) {
+    private void put(DiskDatabase segment, Windowed<Bytes> session, byte[] value) {
         Bytes logged = SessionKey.of(session);
         if (byTime) {
             segment.put(TimeFirst.session(session), value);
@@ -52,7 +52,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     @Override
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
         synchronized (lifecycle.progress()) {
-            DiskBase segment = segments.at(sessionKey.window().end());
+            DiskDatabase segment = segments.at(sessionKey.window().end());
             if (segment != null) put(segment, sessionKey, aggregate);
             if (segment == null) lifecycle.expired();
             lifecycle.advance();
@@ -67,7 +67,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
         Objects.requireNonNull(key, "key is null");
-        DiskBase segment = segments.find(sessionEndTime);
+        DiskDatabase segment = segments.find(sessionEndTime);
         Windowed<Bytes> session =
                 new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime));
         return segment == null ? null : segment.get(
@@ -93,10 +93,10 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
                 && (keyFrom == null || each.key().compareTo(keyFrom) >= 0)
                 && (keyTo == null || each.key().compareTo(keyTo) <= 0);
         if (keyFrom != null && keyFrom.equals(keyTo)) {
-            return new Only<>(one(keyFrom, from, latestEnd, backwards), wanted);
+            return new FilteredIterator<>(one(keyFrom, from, latestEnd, backwards), wanted);
         }
         if (byTime && keyFrom != null) {
-            return new Only<>(lookedUp(segments.range(
+            return new FilteredIterator<>(lookedUp(segments.range(
                     from, latestEnd, TimeFirst.index(keyFrom), null, backwards)), wanted);
         }
         KeyValueIterator<Bytes, byte[]> found = byTime
@@ -104,7 +104,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
                         TimeFirst.after(latestEnd), backwards)
                 : segments.range(from, latestEnd, keyFrom == null ? null : keyFrom.get(), null,
                         backwards);
-        return new Only<>(new Mapped<>(found, each -> byTime
+        return new FilteredIterator<>(new Mapped<>(found, each -> byTime
                 ? TimeFirst.session(each) : SessionKey.read(each.get()), value -> value), wanted);
     }
 
@@ -124,7 +124,7 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
 
     private KeyValueIterator<Windowed<Bytes>, byte[]> lookedUp(
             KeyValueIterator<Bytes, byte[]> index) {
-        return new LookedUp<>(index, each -> SessionKey.read(TimeFirst.logged(each)),
+        return new IndexLookupIterator<>(index, each -> SessionKey.read(TimeFirst.logged(each)),
                 each -> fetchSession(each.key(), each.window().start(), each.window().end()));
     }
 

@@ -13,15 +13,15 @@ import moldau.streams.query.Position;
 /// The files of a store that has one database, in `<task>/rocksdb/<store>`.
 final class DiskSingle implements DiskDatabases {
     private final String name;
-    private final Predicate<DiskBase> fits;
+    private final Predicate<DiskDatabase> fits;
     private final StorePosition progress = new StorePosition();
     private File directory;
     /// Null until it has been opened.
-    private DiskBase base;
+    private DiskDatabase base;
     private volatile boolean isOpen;
 
     /// @param fits tests whether an existing database has the layout that the store expects
-    DiskSingle(String name, Predicate<DiskBase> fits) {
+    DiskSingle(String name, Predicate<DiskDatabase> fits) {
         this.name = name;
         this.fits = fits;
     }
@@ -32,8 +32,9 @@ final class DiskSingle implements DiskDatabases {
         DiskMeters meters = new DiskMeters(context, name, () -> isOpen ? List.of(base) : List.of());
         StoreRecovery recovery = StoreRecovery.of(context);
         DiskErrors errors = new DiskErrors(name, directory, recovery);
-        Supplier<DiskBase> opening = () -> new DiskBase(errors, directory, values, context.appConfigs(), meters);
-        DiskBase opened = DiskRules.openChecked(directory, recovery, errors, opening);
+        Supplier<DiskDatabase> opening =
+                () -> new DiskDatabase(errors, directory, values, context.appConfigs(), meters);
+        DiskDatabase opened = DiskRules.openChecked(directory, recovery, errors, opening);
         try {
             if (DiskRules.mustBeWiped(context, opened)
                     || !fits.test(opened) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) {
@@ -51,7 +52,7 @@ final class DiskSingle implements DiskDatabases {
         if (context instanceof StoreContext own) own.keeps(this);
     }
 
-    DiskBase base() {
+    DiskDatabase base() {
         return base;
     }
 

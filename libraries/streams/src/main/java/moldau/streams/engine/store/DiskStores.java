@@ -30,7 +30,7 @@ final class DiskStores {
 
     private static <S> S made(String store, Supplier<S> make) {
         try {
-            DiskBase.load();
+            DiskDatabase.load();
             return make.get();
         } catch (NoClassDefFoundError missing) {
             throw new StreamsException("Store " + store + " is to be kept on disk, which needs"

@@ -30,7 +30,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     /// The ids of the time segments that have rows.
     private final ConcurrentSkipListSet<Long> segments = new ConcurrentSkipListSet<>();
     private final DiskLifecycle lifecycle;
-    private DiskBase base;
+    private DiskDatabase base;
     private volatile long observedMs = -1;
 
     DiskVersions(String name, long historyMs, long segmentMs) {
@@ -55,14 +55,14 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     }
 
     /// Whether existing rows use the current segment interval, which changes if the application changes the retention.
-    private boolean hasSameInterval(DiskBase found) {
+    private boolean hasSameInterval(DiskDatabase found) {
         return firstRowEnds(found).entrySet().stream().allMatch(each -> each.getValue() / segmentMs == each.getKey());
     }
 
     /// Finds the non-empty segments by seeking from each to the next.
     ///
     /// @return the end time of each segment's first row, by segment id
-    private static Map<Long, Long> firstRowEnds(DiskBase found) {
+    private static Map<Long, Long> firstRowEnds(DiskDatabase found) {
         Map<Long, Long> ends = new HashMap<>();
         for (long from = 0; ; ) {
             try (KeyValueIterator<Bytes, byte[]> entries = found.range(key(from, new byte[0]), null, false)) {

@@ -46,7 +46,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     }
 
     /// @param logged the key in the changelog's format
-    private void put(DiskBase segment, Bytes logged, byte[] value) {
+    private void put(DiskDatabase segment, Bytes logged, byte[] value) {
         if (!byTime) {
             segment.put(logged.get(), value);
             return;
@@ -67,7 +67,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
             if (value == null) return;
         }
         synchronized (lifecycle.progress()) {
-            DiskBase segment = segments.at(windowStartTimestamp);
+            DiskDatabase segment = segments.at(windowStartTimestamp);
             if (segment == null) lifecycle.expired();
             else put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
             lifecycle.advance();
@@ -82,7 +82,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     @Override
     public byte[] fetch(Bytes key, long time) {
         Objects.requireNonNull(key, "key is null");
-        DiskBase segment = segments.find(time);
+        DiskDatabase segment = segments.find(time);
         if (segment == null) return null;
         if (byTime) return segment.get(TimeFirst.window(key, time, 0));
         if (!traits.retainDuplicates()) return segment.get(WindowKey.of(key, time, 0).get());
@@ -107,7 +107,7 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
         long from = Math.max(Math.max(timeFrom, segments.live()), 0);
         if (timeTo < from) return WindowValues.NONE;
         if (traits.order() == Supplied.Order.BY_TIME) {
-            return new Starts<>(new Mapped<>(between(key, key, from, timeTo, backwards),
+            return new WindowIterator<>(new Mapped<>(between(key, key, from, timeTo, backwards),
                     each -> each.window().start(), value -> value));
         }
         if (byTime) return indexed(key, from, timeTo, backwards);
@@ -116,8 +116,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
                 WindowKey.of(key, from, 0).get(),
                 WindowKey.of(key, timeTo, Integer.MAX_VALUE).get(), backwards);
         // Filter by length, because longer keys with the same prefix can sort into the range.
-        return new Starts<>(new Mapped<>(
-                new Only<>(found, each -> each.get().length == length),
+        return new WindowIterator<>(new Mapped<>(
+                new FilteredIterator<>(found, each -> each.get().length == length),
                 each -> WindowKey.start(each.get()), value -> value));
     }
 
@@ -127,7 +127,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
         KeyValueIterator<Bytes, byte[]> found = segments.range(from, to,
                 TimeFirst.index(WindowKey.of(key, from, 0)),
                 TimeFirst.index(WindowKey.of(key, to, Integer.MAX_VALUE)), backwards);
-        return new Starts<>(new LookedUp<>(new Only<>(found, each -> each.get().length == length),
+        return new WindowIterator<>(new IndexLookupIterator<>(
+                new FilteredIterator<>(found, each -> each.get().length == length),
                 each -> WindowKey.start(TimeFirst.logged(each)), start -> fetch(key, start)));
     }
 
@@ -175,14 +176,14 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
                 ? new Mapped<>(segments.range(from, timeTo, keyFrom == null ? null : keyFrom.get(),
                         null, backwards), this::byKey, value -> value)
                 : traits.order() == Supplied.Order.BY_TIME_AND_KEY && keyFrom != null
-                ? new LookedUp<>(segments.range(
+                ? new IndexLookupIterator<>(segments.range(
                         from, timeTo, TimeFirst.index(keyFrom), null, backwards),
                         each -> byKey(Bytes.wrap(TimeFirst.logged(each))),
                         each -> fetch(each.key(), each.window().start()))
                 : new Mapped<>(segments.range(from, timeTo, TimeFirst.from(Math.max(from, 0)),
                         TimeFirst.after(timeTo), backwards),
                         each -> TimeFirst.window(each, traits.windowSize()), value -> value);
-        return new Only<>(found, each -> {
+        return new FilteredIterator<>(found, each -> {
             long start = each.window().start();
             return start >= from && start <= timeTo
                     && (keyFrom == null || each.key().compareTo(keyFrom) >= 0)

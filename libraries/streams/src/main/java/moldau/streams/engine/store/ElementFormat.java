@@ -27,10 +27,10 @@ abstract sealed class ElementFormat<E, V> {
 
     /// Resolves the value serde, which is the application's default if none was given.
     void init(StoreContext context, String store) {
-        chooseSerde(Defaults.of(context), store, context.changelog(store));
+        chooseSerde(DefaultSerdes.of(context), store, context.changelog(store));
     }
 
-    void chooseSerde(Defaults defaults, String store, String changelog) {
+    void chooseSerde(DefaultSerdes defaults, String store, String changelog) {
         serde = defaults.serde(given, store, false);
         serializer = serde.serializer();
         deserializer = serde.deserializer();

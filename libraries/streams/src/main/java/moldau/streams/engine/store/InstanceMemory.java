@@ -65,10 +65,10 @@ public final class InstanceMemory {
                 .gauge("max-bytes", "The memory limit of the process; NaN if it has none.",
                         () -> shares.isBounded() ? shares.bytesMax() : Double.NaN)
                 .gauge("restoring-bytes", "Of changelogs, waiting to be written; in the process.",
-                        OpenBases.LOADING_BYTES::get)
-                .gauge("memtable-bytes", "RocksDB's memtables, in the process.", OpenBases::memtableBytes)
+                        OpenDatabases.LOADING_BYTES::get)
+                .gauge("memtable-bytes", "RocksDB's memtables, in the process.", OpenDatabases::memtableBytes)
                 .gauge("block-cache-bytes", "RocksDB's blocks, indexes and filters, in the process.",
-                        OpenBases::blockBytes);
+                        OpenDatabases::blockBytes);
         show(group, "cache-bytes", "Caches of stores.", each -> each.cache.bytes());
         show(group, "suppression-bytes", "Buffers of suppress.", each -> each.cache.suppressedBytes());
         show(group, "uncommitted-bytes", "Changes that wait for their commit.", each -> each.uncommittedBytes);

@@ -35,7 +35,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, KeptLifecycle
     @Override
     public void init(StateStoreContext context, StateStore root) {
         lifecycle.init(context, root);
-        if (logging && inner instanceof RecentKeyValues recent) {
+        if (logging && inner instanceof LruKeyValues recent) {
             recent.onForgotten(key -> log(key, null));
         }
     }
@@ -141,8 +141,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, KeptLifecycle
             Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         if (held() == null || from != null && to != null && from.compareTo(to) > 0) return stored.get();
         CachedEntries.InOrder above = held().range(from, to, toIncluded, backwards);
-        return new Merged<>(stored.get(), above, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder(),
-                above::close);
+        return new MergedIterator<>(stored.get(), above,
+                backwards ? Comparator.reverseOrder() : Comparator.naturalOrder(), above::close);
     }
 
     @Override

@@ -258,6 +258,6 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
             List<KeyValue<Windowed<Bytes>, byte[]>> above, Comparator<Windowed<Bytes>> order) {
         if (above.isEmpty()) return stored.get();
         above.sort(Comparator.comparing(entry -> entry.key, order));
-        return new Merged<>(stored.get(), above.iterator(), order);
+        return new MergedIterator<>(stored.get(), above.iterator(), order);
     }
 }

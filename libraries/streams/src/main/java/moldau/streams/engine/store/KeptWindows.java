@@ -102,7 +102,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
         if (held() == null) return stored.get();
         List<KeyValue<Long, byte[]>> above = changes(key, timeFrom, timeTo, backwards);
         if (above.isEmpty()) return stored.get();
-        return new Starts<>(new Merged<>(stored.get(), above.iterator(),
+        return new WindowIterator<>(new MergedIterator<>(stored.get(), above.iterator(),
                 backwards ? Comparator.reverseOrder() : Comparator.naturalOrder()));
     }
 
@@ -182,6 +182,6 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
                 WindowOrders.windows(traits, persistent(), keyFrom != null);
         if (backwards) order = order.reversed();
         above.sort(Comparator.comparing(entry -> entry.key, order));
-        return new Merged<>(stored.get(), above.iterator(), order);
+        return new MergedIterator<>(stored.get(), above.iterator(), order);
     }
 }

@@ -27,10 +27,10 @@ final class Keys<K> {
 
     void init(StoreContext context, String store) {
         this.context = context;
-        chooseSerde(Defaults.of(context), store, context.changelog(store));
+        chooseSerde(DefaultSerdes.of(context), store, context.changelog(store));
     }
 
-    void chooseSerde(Defaults defaults, String store, String changelog) {
+    void chooseSerde(DefaultSerdes defaults, String store, String changelog) {
         Serde<K> serde = defaults.serde(given, store, true);
         serializer = serde.serializer();
         deserializer = serde.deserializer();

@@ -244,13 +244,13 @@ final class PackedEntries {
         waste += end - start;
     }
 
-    private int slotInHand() {
+    private int currentSlot() {
         return slots.of(hash(page, keyAt, valueAt - suffixBytes), position);
     }
 
     /// Removes the current entry. Its bytes are reclaimed later.
     void remove() {
-        slots.remove(slotInHand());
+        slots.remove(currentSlot());
         abandon();
     }
 
@@ -290,7 +290,7 @@ final class PackedEntries {
         int marks = marks();
         int keyLength = valueAt - keyAt;
         int valueLength = hasValue ? noteAt - valueAt : -1;
-        int its = slotInHand();
+        int its = currentSlot();
         abandon();
         last = pages.take(length(keyLength, valueLength, noteLength));
         slots.move(its, last);

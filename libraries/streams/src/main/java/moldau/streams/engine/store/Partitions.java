@@ -40,7 +40,7 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
                 return new StoreEntries<>(Collections.emptyIterator());
             });
         }
-        return new Chained<>(parts);
+        return new ChainedIterator<>(parts);
     }
 
     /// Throws if a partition has been closed. Call it after a read, which may then have missed entries.

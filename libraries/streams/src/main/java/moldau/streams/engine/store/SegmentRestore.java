@@ -12,10 +12,10 @@ import moldau.streams.processor.BatchingStateRestoreCallback;
 public final class SegmentRestore implements BatchingStateRestoreCallback {
     private final DiskSegments segments;
     private final ToLongFunction<byte[]> timeOfKey;
-    private final BiConsumer<DiskBase, KeyValue<byte[], byte[]>> put;
+    private final BiConsumer<DiskDatabase, KeyValue<byte[], byte[]>> put;
 
     SegmentRestore(DiskSegments segments, ToLongFunction<byte[]> timeOfKey,
-            BiConsumer<DiskBase, KeyValue<byte[], byte[]>> put) {
+            BiConsumer<DiskDatabase, KeyValue<byte[], byte[]>> put) {
         this.segments = segments;
         this.timeOfKey = timeOfKey;
         this.put = put;
@@ -30,7 +30,7 @@ public final class SegmentRestore implements BatchingStateRestoreCallback {
     public void restoreAll(Collection<KeyValue<byte[], byte[]>> records) {
         for (KeyValue<byte[], byte[]> each : records) expect(each.key);
         for (KeyValue<byte[], byte[]> each : records) {
-            DiskBase segment = segments.at(timeOfKey.applyAsLong(each.key));
+            DiskDatabase segment = segments.at(timeOfKey.applyAsLong(each.key));
             if (segment != null) put.accept(segment, each);
         }
     }

@@ -53,10 +53,10 @@ public final class Supplied {
     }
 
     /// Supplies in-memory LRU key-value stores.
-    public record Lately(String name, int entriesMax) implements KeyValueBytesStoreSupplier {
+    public record Lru(String name, int entriesMax) implements KeyValueBytesStoreSupplier {
         @Override
         public KeyValueStore<Bytes, byte[]> get() {
-            return new RecentKeyValues(name, entriesMax);
+            return new LruKeyValues(name, entriesMax);
         }
 
         @Override

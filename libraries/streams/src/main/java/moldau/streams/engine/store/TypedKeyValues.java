@@ -113,7 +113,7 @@ class TypedKeyValues<K, E, V>
     }
 
     private KeyValueIterator<K, E> typed(KeyValueIterator<Bytes, byte[]> entries) {
-        return format.layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+        return format.layout().hasHeaders() ? new HeaderAwareIterator<>(entries, keys::read, format::read)
                 : new Mapped<>(entries, keys::read, format::read);
     }
 

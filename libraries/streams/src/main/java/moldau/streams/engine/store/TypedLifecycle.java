@@ -77,12 +77,12 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
         return context;
     }
 
-    Meaning<?, ?> meaning() {
-        return new Meaning<>(keys, format, key -> readKey.apply(key, null));
+    StoreCodec<?, ?> meaning() {
+        return new StoreCodec<>(keys, format, key -> readKey.apply(key, null));
     }
 
     /// Returns the codec of a store that is never opened, whose serdes must therefore be resolved here.
-    Meaning<?, ?> meaning(Defaults defaults, String changelog) {
+    StoreCodec<?, ?> meaning(DefaultSerdes defaults, String changelog) {
         keys.chooseSerde(defaults, name(), changelog);
         format.chooseSerde(defaults, name(), changelog);
         return meaning();

@@ -53,7 +53,7 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, TypedLifecycle.Store
 
     private KeyValueIterator<Windowed<K>, E> typed(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return format.layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+        return format.layout().hasHeaders() ? new HeaderAwareIterator<>(entries, keys::read, format::read)
                 : new Mapped<>(entries, keys::read, format::read);
     }
 

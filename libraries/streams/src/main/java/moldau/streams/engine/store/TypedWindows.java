@@ -85,12 +85,12 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
     }
 
     private WindowStoreIterator<E> typed(WindowStoreIterator<byte[]> entries) {
-        return new Starts<>(new Mapped<>(entries, start -> start, format::read));
+        return new WindowIterator<>(new Mapped<>(entries, start -> start, format::read));
     }
 
     private KeyValueIterator<Windowed<K>, E> typed(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return format.layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+        return format.layout().hasHeaders() ? new HeaderAwareIterator<>(entries, keys::read, format::read)
                 : new Mapped<>(entries, keys::read, format::read);
     }
 
@@ -144,7 +144,7 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
             case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() -> {
                 Bytes key = keys.write((K) one.getKey());
                 var found = read.entries(() -> timed().fetch(key, one.getTimeFrom().get(), one.getTimeTo().get()));
-                yield new Starts<>(new Mapped<>(found, start -> start, this::answered));
+                yield new WindowIterator<>(new Mapped<>(found, start -> start, this::answered));
             }
             case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() -> new Mapped<>(
                     read.entries(() -> timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get())),

@@ -34,11 +34,11 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
             Function<ReadOnlyWindowStore<K, ?>, WindowStoreIterator<?>> ask) {
         for (ReadOnlyWindowStore<K, ?> store : partitions.all()) {
             WindowStoreIterator<?> found = ask.apply(store);
-            if (found.hasNext()) return new Starts<>(mapped(found));
+            if (found.hasNext()) return new WindowIterator<>(mapped(found));
             found.close();
             partitions.mustBeOpen(store);
         }
-        return new Starts<>(new StoreEntries<>(Collections.emptyIterator()));
+        return new WindowIterator<>(new StoreEntries<>(Collections.emptyIterator()));
     }
 
     private <E> KeyValueIterator<Long, V> mapped(WindowStoreIterator<E> found) {

@@ -57,25 +57,25 @@ class TopicBytesTest {
 
     @Test
     void referencesOfForeignKeyJoins() {
-        ReferenceSerde<String> serde = new ReferenceSerde<>(TEXT, "references");
+        SubscriptionSerde<String> serde = new SubscriptionSerde<>(TEXT, "references");
         byte[] hash = Murmur3.hash("x1".getBytes());
         assertWritten("01032d2b71d4c1071ff0b874051f94fb158a6100000000",
-                new Reference<>(hash, Reference.Kind.KEEP_AND_ANSWER_IF_FOUND, "a", 0), serde);
+                new Subscription<>(hash, Subscription.Kind.KEEP_AND_ANSWER_IF_FOUND, "a", 0), serde);
         assertWritten("81016200000000",
-                new Reference<>(null, Reference.Kind.FORGET_AND_ANSWER, "b", 0), serde);
+                new Subscription<>(null, Subscription.Kind.FORGET_AND_ANSWER, "b", 0), serde);
         assertNull(serde.deserializer().deserialize(
                 "topic", bytes("800062")).partition(), "version 0 has none");
     }
 
     @Test
     void answersOfForeignKeyJoins() {
-        AnswerSerde<String> serde = new AnswerSerde<>(TEXT);
+        SubscriptionResponseSerde<String> serde = new SubscriptionResponseSerde<>(TEXT);
         byte[] hash = Murmur3.hash("x1".getBytes());
         assertWritten("002d2b71d4c1071ff0b874051f94fb158a4658",
-                new Reference.Answer<>(hash, "FX", 3), serde);
-        assertWritten("80", new Reference.Answer<>(null, null, 3), serde);
+                new Subscription.Answer<>(hash, "FX", 3), serde);
+        assertWritten("80", new Subscription.Answer<>(null, null, 3), serde);
         assertEquals("000000017861",
-                hex(new ReferenceKeys<>(TEXT, TEXT).key(new ReferenceTopics("topic"), null, "x", "a").get()));
+                hex(new SubscriptionKeys<>(TEXT, TEXT).key(new SubscriptionTopics("topic"), null, "x", "a").get()));
     }
 
     @Test
@@ -109,12 +109,12 @@ class TopicBytesTest {
     void updatesThatAreHeldBack() {
         RecordOrigin origin = new RecordOrigin("appd.tb", 0, 2, 1700000004000L,
                 new RecordHeaders().add("h", new byte[] {'1'}), null, null);
-        HeldUpdate update = new HeldUpdate(origin, null, "x1".getBytes(), "y2".getBytes());
+        BufferedUpdate update = new BufferedUpdate(origin, null, "x1".getBytes(), "y2".getBytes());
         byte[] bytes = update.bytes(1700000000001L);
         assertEquals("0000018bcfe577a0000000000000000200000007617070642e74620000000000000001"
                 + "00000001680000000131ffffffff0000000278310000000279320000018bcfe56801",
                 hex(bytes));
-        HeldUpdate read = HeldUpdate.read(ByteBuffer.wrap(bytes));
+        BufferedUpdate read = BufferedUpdate.read(ByteBuffer.wrap(bytes));
         assertEquals(hex(bytes), hex(read.bytes(1700000000001L)));
     }
 

@@ -30,8 +30,8 @@ class DiskValuesTest {
 
     /// Opens the database, puts a value unless it is null, and says what is there then.
     private byte[] use(DiskValues values, byte[] value) {
-        DiskBase.load();
-        DiskBase base = new DiskBase(new DiskErrors("store", directory.toFile(), StoreRecovery.NONE),
+        DiskDatabase.load();
+        DiskDatabase base = new DiskDatabase(new DiskErrors("store", directory.toFile(), StoreRecovery.NONE),
                 directory.toFile(), values, Map.of(), DiskMeters.NONE);
         try {
             if (value != null) base.put(KEY, value);
