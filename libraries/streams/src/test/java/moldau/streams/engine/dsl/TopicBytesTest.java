@@ -72,8 +72,8 @@ class TopicBytesTest {
         SubscriptionResponseSerde<String> serde = new SubscriptionResponseSerde<>(TEXT);
         byte[] hash = Murmur3.hash("x1".getBytes());
         assertWritten("002d2b71d4c1071ff0b874051f94fb158a4658",
-                new Subscription.Answer<>(hash, "FX", 3), serde);
-        assertWritten("80", new Subscription.Answer<>(null, null, 3), serde);
+                new Subscription.Response<>(hash, "FX", 3), serde);
+        assertWritten("80", new Subscription.Response<>(null, null, 3), serde);
         assertEquals("000000017861",
                 hex(new SubscriptionKeys<>(TEXT, TEXT).key(new SubscriptionTopics("topic"), null, "x", "a").get()));
     }
