@@ -19,6 +19,7 @@ import moldau.wire.batch.Record;
 import moldau.wire.batch.Rules;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The same produced bytes are given to a log of Apache Kafka's broker and to our validation: the
 /// same error and the same records to blame, or the same bytes in the log.
+@Tag("long")
 class ValidationDifferentialTest {
     private static final long NOW_MS = 1_700_000_000_000L;
     private static final int LEADER_EPOCH = 5;

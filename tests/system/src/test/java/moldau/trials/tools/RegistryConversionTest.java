@@ -31,10 +31,13 @@ import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Connect's values go into each of the registry's formats, and come out with their types.
+@Tag("long")
+@Tag("services")
 class RegistryConversionTest {
     private static final java.util.Date NOON = new java.util.Date(1_772_625_600_123L);
 

@@ -18,6 +18,7 @@ import javax.tools.ToolProvider;
 import moldau.base.Loop;
 import moldau.client.engine.producer.ProducerSimulation.Told;
 import moldau.wire.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The producer's transactions in a [ProducerSimulation]; and, as a test of that, faults that are put into the machine
 /// one at a time, of which it must find each. It is in this module because it runs against the broker's coordinator.
+@Tag("long")
 class TransactionMachineTest {
     private static final int TRANSACTIONS = Integer.getInteger("moldau.transactions", 100_000);
     private static final int SEEDS = TRANSACTIONS / ProducerSimulation.TRANSACTIONS;
