@@ -21,6 +21,13 @@ import moldau.wire.Errors;
 ///
 /// What is taken is locked and cannot be put back, so loops are visited one after the other, each with what those
 /// before it have left of the limits. During a round this belongs to the loop that is visited.
+///
+/// ```text
+///   WAITING ──► READING ──► READING_WOKEN
+///    │   ▲─────────┴──────────────┘
+///    ▼
+///   FINISHED
+/// ```
 public final class ShareReading {
     /// Of one round, as [Delivery#effort] counts it. A fetch of many partitions full of waiting records would
     /// otherwise hold a loop for seconds, and keep a piece of each log in memory.
@@ -51,12 +58,30 @@ public final class ShareReading {
 
     // Of the home loop alone.
     private Loop.Timer timer;
-    private boolean willRetry;
-    private boolean isAway;
-    private boolean hasNews;
-    private boolean isTimeUp;
-    private boolean isOver;
-    private boolean isAbandoned;
+    /// Null unless a round is scheduled because there was no memory for a response.
+    private Loop.Timer memoryRetry;
+    private State state = State.WAITING;
+    private Ending ending = Ending.ON_RECORDS;
+
+    private enum State {
+        /// No round is in progress, so the rows belong to the home loop.
+        WAITING,
+        /// A round is visiting the partitions' loops.
+        READING,
+        /// A partition has changed during the round, so another round follows if this one finds nothing.
+        READING_WOKEN,
+        FINISHED
+    }
+
+    /// When the fetch ends. It only ever moves to a later constant.
+    private enum Ending {
+        /// As soon as it has acquired records or met an error.
+        ON_RECORDS,
+        /// Its deadline has passed, so it ends after a round that ignores `minBytes`.
+        AFTER_DEADLINE,
+        /// The member has disconnected, so it ends without a response.
+        ABANDONED
+    }
 
     /// @param demand of all partitions together
     /// @param deadlineNanos it is answered at the latest then
@@ -138,18 +163,26 @@ public final class ShareReading {
 
     public void start() {
         round();
-        if (!isOver) timer = home.at(wish.deadlineNanos(), requester.task(this::timeUp));
+        if (state != State.FINISHED) timer = home.at(wish.deadlineNanos(), requester.task(this::timeUp));
+    }
+
+    private void enter(State next) {
+        assert switch (next) {
+            case READING, FINISHED -> state == State.WAITING;
+            case READING_WOKEN -> state == State.READING;
+            case WAITING -> state == State.READING || state == State.READING_WOKEN;
+        } : state + " cannot become " + next;
+        state = next;
     }
 
     private void round() {
-        isAway = true;
-        hasNews = false;
+        enter(State.READING);
         wantsMore = false;
         lacksMemory = false;
         bytesLeft = wish.maxBytes();
         bytesAhead = 0;
         effort = 0;
-        visit(0, isTimeUp || wish.minBytes() <= 1);
+        visit(0, ending == Ending.AFTER_DEADLINE || wish.minBytes() <= 1);
     }
 
     /// @param takes whether to take records, or only to see if there are enough
@@ -221,19 +254,20 @@ public final class ShareReading {
     }
 
     private void back(boolean took) {
-        isAway = false;
+        boolean wasWoken = state == State.READING_WOKEN;
+        enter(State.WAITING);
+        boolean isTimeUp = ending == Ending.AFTER_DEADLINE;
         boolean hasAnswer = rows.isEmpty() || recordsLeft < wish.demand().recordsMax()
                 || rows.stream().anyMatch(row -> row.objection != null);
-        if (hasAnswer || isAbandoned || isTimeUp && took) finish();
-        else if (hasNews || wantsMore || isTimeUp) home.insist(requester.task(this::news));
+        if (hasAnswer || ending == Ending.ABANDONED || isTimeUp && took) finish();
+        else if (wasWoken || wantsMore || isTimeUp) home.insist(requester.task(this::news));
         else if (lacksMemory) retryLater();
     }
 
     private void retryLater() {
-        if (willRetry) return;
-        willRetry = true;
-        home.at(clock.nanosIn(MEMORY_RETRY_MS), requester.task(() -> {
-            willRetry = false;
+        if (memoryRetry != null) return;
+        memoryRetry = home.at(clock.nanosIn(MEMORY_RETRY_MS), requester.task(() -> {
+            memoryRetry = null;
             news();
         }));
     }
@@ -244,20 +278,20 @@ public final class ShareReading {
     }
 
     private void news() {
-        hasNews = true;
-        if (!isAway && !isOver) round();
+        if (state == State.WAITING) round();
+        else if (state == State.READING) enter(State.READING_WOKEN);
     }
 
     private void timeUp() {
-        isTimeUp = true;
+        if (ending == Ending.ON_RECORDS) ending = Ending.AFTER_DEADLINE;
         news();
     }
 
     /// The member has gone.
     public void abandon() {
-        isAbandoned = true;
-        if (isOver) releaseMemory();
-        else if (!isAway) finish();
+        ending = Ending.ABANDONED;
+        if (state == State.FINISHED) releaseMemory();
+        else if (state == State.WAITING) finish();
     }
 
     /// Its records go into a response now, which is charged for them instead. Called after `done` has run.
@@ -267,9 +301,9 @@ public final class ShareReading {
     }
 
     private void finish() {
-        isOver = true;
+        enter(State.FINISHED);
         if (timer != null) timer.cancel();
-        boolean releases = isAbandoned;
+        boolean releases = ending == Ending.ABANDONED;
         for (Visit visit : visits) {
             ShareLoop.on(visit.loop, () -> {
                 for (Row row : visit.rows) {
@@ -279,7 +313,7 @@ public final class ShareReading {
                 }
             });
         }
-        if (isAbandoned) releaseMemory();
+        if (releases) releaseMemory();
         else done.run();
     }
 }
