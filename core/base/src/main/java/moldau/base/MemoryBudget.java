@@ -6,7 +6,7 @@ package moldau.base;
 /// ```
 ///   direct memory   1/2 connections   3/16 replication   1/8 free buffers   3/16 for files, and the JDK's own
 ///   heap            1/4 compaction    1/4 services       1/8 remote storage 1/8 queues
-///                   3/32 responses    1/32 sessions      1/8 for metadata, groups, garbage
+///                   3/32 responses    1/32 sessions      1/32 standbys      3/32 for metadata, groups, garbage
 /// ```
 ///
 /// @param heapBytes the JVM's limit for its heap
@@ -83,6 +83,11 @@ public record MemoryBudget(long heapBytes, long directBytes) {
 
     /// What the broker remembers of the partitions that consumers fetch.
     public long sessionBytes() {
+        return heapBytes / 32;
+    }
+
+    /// The state of group and transaction coordinators that followers keep ready for an election.
+    public long standbyBytes() {
         return heapBytes / 32;
     }
 

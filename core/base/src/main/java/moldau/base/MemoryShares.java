@@ -6,13 +6,15 @@ import java.util.List;
 ///
 /// @param responses see [MemoryBudget#responseBytes]
 /// @param sessions see [MemoryBudget#sessionBytes]
-public record MemoryShares(MemoryShare responses, MemoryShare sessions, UnpackLock unpackLock) {
+/// @param standbys see [MemoryBudget#standbyBytes]
+public record MemoryShares(MemoryShare responses, MemoryShare sessions, MemoryShare standbys, UnpackLock unpackLock) {
     public static MemoryShares of(MemoryBudget budget) {
         return new MemoryShares(new MemoryShare("responses", budget.responseBytes()),
-                new MemoryShare("sessions", budget.sessionBytes()), new UnpackLock());
+                new MemoryShare("sessions", budget.sessionBytes()), new MemoryShare("standbys", budget.standbyBytes()),
+                new UnpackLock());
     }
 
-    /// All that is charged to the node now: these shares, and its pooled buffers.
+    /// All that is charged to clients now: their shares, and its pooled buffers.
     ///
     /// @param loop any loop of the node, since all charge their buffers to the same budgets
     public List<MemoryUse> use(Loop loop) {

@@ -47,6 +47,7 @@ public final class Log {
 
     private long startOffset;
     private long highWatermark;
+    private int committedTruncations;
     final Tip tip;
     private final Reader reader;
 
@@ -502,8 +503,15 @@ public final class Log {
         return new Removal(disk, files, settings.fileDeleteDelayMs());
     }
 
+    /// How often records below the high watermark were truncated since the log was opened, as they are after an unclean
+    /// election. State that was built from such records has to be built again.
+    public int committedTruncations() {
+        return committedTruncations;
+    }
+
     /// All from `end` on was cut off, at `position` of the active segment.
     void endsAt(long end, int position) {
+        if (end < highWatermark()) committedTruncations++;
         tip.moveTo(end, position);
         tip.cut();
         cut(Math.min(startOffset, end), end);
@@ -514,6 +522,7 @@ public final class Log {
 
     /// Everything was dropped.
     void beginsAt(long offset) {
+        committedTruncations++;
         tip.moveTo(offset, 0);
         cut(offset, offset);
         producers.areGone();

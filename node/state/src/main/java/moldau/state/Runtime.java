@@ -53,6 +53,13 @@ public final class Runtime<R> {
         this.commitTimeoutMs = commitTimeoutMs;
     }
 
+    /// Returns a runtime that only replays records into `machine`, and is never activated.
+    public static <R> Runtime<R> forReplay(Machine<R> machine) {
+        return new Runtime<>(machine, (_, _) -> {
+            throw new IllegalStateException("a replay appends nothing");
+        }, Integer.MAX_VALUE);
+    }
+
     /// A record found in the log before we led, in the order of offsets.
     public void replay(R record, long offset) {
         advance(offset);

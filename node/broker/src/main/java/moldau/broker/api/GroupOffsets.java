@@ -40,7 +40,7 @@ final class GroupOffsets {
             commitForMirror(request, responder, body);
             return;
         }
-        routing.<OffsetCommitResponse>ask(request, body.groupId(),
+        routing.<OffsetCommitResponse>ask(request, body.groupId(), routing.whenLoaded(request),
                 (coordinator, caller, _) -> coordinator.commitOffsets(caller, body),
                 answer -> responder.send(answer::write),
                 why -> responder.send(

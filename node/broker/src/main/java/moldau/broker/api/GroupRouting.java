@@ -54,6 +54,12 @@ final class GroupRouting {
                 (shard, partition) -> before.at(shard, partition, () -> there.at(shard, partition)), refused);
     }
 
+    /// Lets a request wait a moment for a coordinator that is loading, so that its client need not back off.
+    Before whenLoaded(Request request) {
+        return (shard, partition, next) ->
+                coordinators[shard.loop().index()].whenLoaded(partition, request.task(next::run));
+    }
+
     /// Partitions of `__consumer_offsets` that this node leads.
     List<Integer> ownPartitions(Request request) {
         return routing.ownPartitions(request.loop());

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.metrics.Durations;
 import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
@@ -22,18 +23,29 @@ final class Coordinators<R, M extends Machine<R>> {
     private final int commitTimeoutMs;
     private final Hosted.Complaints complaints;
     private final TreeMap<Integer, Hosted<R, M>> byPartition = new TreeMap<>();
+    private final Standbys<R, M> standbys;
     private Durations loadTimes = Durations.NONE;
 
     /// @param making a machine that knows nothing yet
     /// @param commitTimeoutMs how long answers wait for the commit of their records
     Coordinators(
-            String topic, RecordFormat<R> format, Supplier<M> making, int commitTimeoutMs,
+            Shard shard, String topic, RecordFormat<R> format, Supplier<M> making, int commitTimeoutMs,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.topic = topic;
         this.format = format;
         this.making = making;
         this.commitTimeoutMs = commitTimeoutMs;
         this.complaints = cannotLoad::accept;
+        this.standbys = new Standbys<>(shard, format, making);
+    }
+
+    /// Keeps the partition's state ready for the case that this broker is elected.
+    void follows(Partition partition) {
+        if (partition.name().topic().equals(topic)) standbys.follow(partition);
+    }
+
+    void stop() {
+        standbys.stop();
     }
 
     void leads(Partition partition) {
@@ -43,12 +55,15 @@ final class Coordinators<R, M extends Machine<R>> {
     /// @param first sees what will live there, before it is loaded
     void leads(Partition partition, Consumer<Hosted<R, M>> first) {
         if (!partition.name().topic().equals(topic)) return;
-        var hosted = new Hosted<>(partition, making.get(), format, commitTimeoutMs, complaints);
+        Standby<R, M> standby = standbys.take(partition);
+        M machine = standby == null ? making.get() : standby.machine();
+        long firstOffset = standby == null ? partition.log().startOffset() : standby.nextOffset();
+        var hosted = new Hosted<>(partition, machine, format, commitTimeoutMs, complaints);
         byPartition.put(partition.name().partition(), hosted);
         first.accept(hosted);
         partition.shard().witness().saw("coordinates", new ObservedCoordinator<>(partition, hosted, format, making),
                 partition.name().partition(), partition.leaderEpoch());
-        hosted.start(ms -> loadTimes = loadTimes.plus(ms));
+        hosted.start(firstOffset, ms -> loadTimes = loadTimes.plus(ms));
     }
 
     void leadsNoMore(Partition partition) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import moldau.base.Random;
+import moldau.base.Task;
 import moldau.base.metrics.Durations;
 import moldau.broker.connection.Presence;
 import moldau.broker.metrics.GroupFigures;
@@ -65,17 +66,26 @@ public final class GroupCoordinators implements Component {
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
-        this.coordinators = new Coordinators<>(CoordinatorTopics.OFFSETS, FORMAT, () -> {
-            var machine = new GroupCoordinator(
-                    limits, consumerLimits, shareLimits, streamsLimits, disconnects, topics, random);
-            machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
-            return machine;
-        }, commitTimeoutMs, cannotLoad);
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.OFFSETS, FORMAT,
+                () -> new GroupCoordinator(
+                        limits, consumerLimits, shareLimits, streamsLimits, disconnects, topics, random),
+                commitTimeoutMs, cannotLoad);
     }
 
     @Override
     public void leads(Partition partition) {
-        coordinators.leads(partition);
+        coordinators.leads(partition,
+                hosted -> hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs()));
+    }
+
+    @Override
+    public void follows(Partition partition) {
+        coordinators.follows(partition);
+    }
+
+    @Override
+    public void stop() {
+        coordinators.stop();
     }
 
     @Override
@@ -127,6 +137,13 @@ public final class GroupCoordinators implements Component {
                 return machine.topicsDeleted(changes.deleted());
             });
         }
+    }
+
+    /// Runs `request` at once, unless the partition's coordinator is loading. See [LoadWaiters].
+    public void whenLoaded(int partition, Task request) {
+        var hosted = coordinators.at(partition);
+        if (hosted == null) request.run();
+        else hosted.whenLoaded(request);
     }
 
     /// Asks the coordinator of a partition; the reply comes on this shard's loop.

@@ -29,6 +29,7 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
     private final Loading<R> loading;
     private final Shard shard;
     private final Complaints complaints;
+    private final LoadWaiters loadWaiters;
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
     private Task afterLoad = () -> {};
@@ -51,16 +52,23 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
         this.complaints = complaints;
         this.runtime = new Runtime<>(machine, new PartitionLog<>(partition, format), commitTimeoutMs);
         this.loading = new Loading<>(partition, format, runtime, this, this::loaded);
+        this.loadWaiters = new LoadWaiters(shard.loop(), shard.clock());
     }
 
     /// Begins to load. What the machine is told without being asked comes before.
     ///
+    /// @param offset of the first record that the machine lacks
     /// @param loadTimes gets the milliseconds that loading has taken
-    void start(LongConsumer loadTimes) {
+    void start(long offset, LongConsumer loadTimes) {
         long startedMs = shard.clock().nowMs();
         afterLoad = () -> loadTimes.accept(shard.clock().nowMs() - startedMs);
         partition.commitListener(this::committed);
-        run(loading::start);
+        run(() -> loading.start(offset));
+    }
+
+    /// See [LoadWaiters#admit].
+    void whenLoaded(Task request) {
+        loadWaiters.admit(request);
     }
 
     int leaderEpoch() {
@@ -112,11 +120,13 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
             hasFailed = true;
             complaints.cannotLoad(partition, failure);
             runtime.fail(Refusal.NOT_LEADER);
+            loadWaiters.release();
             return;
         }
         afterLoad.run();
         runtime.activate(partition.log().endOffset(), shard.clock().nowMs());
         committed(partition.log().highWatermark());
+        loadWaiters.release();
     }
 
     private void committed(long highWatermark) {
@@ -193,5 +203,6 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
         if (timer != null) timer.cancel();
         partition.commitListener(null);
         runtime.fail(Refusal.NOT_LEADER);
+        loadWaiters.release();
     }
 }

@@ -34,10 +34,9 @@ public final class ObservedCoordinator<R> {
     /// The machine that a new leader would load from `batches`.
     public Machine<R> replay(List<Batch> batches) {
         Machine<R> fresh = making.get();
-        var runtime = new Runtime<>(fresh, (_, _) -> {
-            throw new IllegalStateException("a replay appends nothing");
-        }, Integer.MAX_VALUE);
-        Loading.replay(batches, partition.log().startOffset(), format, runtime);
+        var piece = new LogPiece<>(partition.log().startOffset(), format);
+        piece.addAll(batches);
+        piece.replayInto(Runtime.forReplay(fresh));
         return fresh;
     }
 }

@@ -60,7 +60,7 @@ public final class ShareCoordinators implements Component {
         this.account = memory.open();
         this.shard = shard;
         this.pruneMs = settings.get(ShareGroupSettings.SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS);
-        this.coordinators = new Coordinators<>(CoordinatorTopics.SHARES, FORMAT, () -> {
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.SHARES, FORMAT, () -> {
             var machine = new ShareCoordinator(new ShareCoordinator.Pace(
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
                     settings.get(ShareGroupSettings.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS)),

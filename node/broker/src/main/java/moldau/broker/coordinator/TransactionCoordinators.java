@@ -51,11 +51,8 @@ public final class TransactionCoordinators implements Component {
         this.shard = shard;
         this.producerIds = producerIds;
         this.markers = new MarkerSender(shard, teller, missed);
-        this.coordinators = new Coordinators<>(CoordinatorTopics.TRANSACTIONS, new Format(shard), () -> {
-            var machine = new TransactionCoordinator(limits);
-            machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
-            return machine;
-        }, COMMIT_TIMEOUT_MS, cannotLoad);
+        this.coordinators = new Coordinators<>(shard, CoordinatorTopics.TRANSACTIONS, new Format(shard),
+                () -> new TransactionCoordinator(limits), COMMIT_TIMEOUT_MS, cannotLoad);
         this.pauses = new CommitPauses(shard, coordinators);
     }
 
@@ -65,7 +62,20 @@ public final class TransactionCoordinators implements Component {
 
     @Override
     public void leads(Partition partition) {
-        coordinators.leads(partition, markers::follow);
+        coordinators.leads(partition, hosted -> {
+            hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs());
+            markers.follow(hosted);
+        });
+    }
+
+    @Override
+    public void follows(Partition partition) {
+        coordinators.follows(partition);
+    }
+
+    @Override
+    public void stop() {
+        coordinators.stop();
     }
 
     @Override

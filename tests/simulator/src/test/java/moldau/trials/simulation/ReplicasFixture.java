@@ -123,7 +123,7 @@ abstract class ReplicasFixture {
         for (int id : ids) host(id).kill();
     }
 
-    private SimHost host(int id) {
+    SimHost host(int id) {
         return universe.host("node" + id);
     }
 
@@ -154,7 +154,11 @@ abstract class ReplicasFixture {
     }
 
     PartitionImage partition() {
-        return nodes.get(CONTROLLER).image().topic(TOPIC).partition(0);
+        return partition(TOPIC);
+    }
+
+    PartitionImage partition(String topic) {
+        return nodes.get(CONTROLLER).image().topic(topic).partition(0);
     }
 
     /// Writes the keys `k<from>` up to `k<to - 1>`, a batch each, and returns them as [#read] does.
@@ -223,7 +227,7 @@ abstract class ReplicasFixture {
         for (int id = 1; id <= 3; id++) assertEquals(expected, read(id), "broker " + id);
     }
 
-    private Response ask(int broker, Request request) {
+    Response ask(int broker, Request request) {
         var answer = links.ask(new Endpoint("node" + broker, 9092), request, BY_NAME);
         await(answer::isDone);
         return answer.join();
