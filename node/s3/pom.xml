@@ -20,7 +20,6 @@
 
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><scope>provided</scope></dependency>
-    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId></dependency>
     <dependency><groupId>software.amazon.awssdk</groupId><artifactId>sts</artifactId></dependency>

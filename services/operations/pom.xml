@@ -15,7 +15,6 @@
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
-    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.StoreFault;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.StoreFault;
 
 /// A store in memory that fails now and then: before it did what was asked, or after.
 final class FaultyStore implements ObjectStore {

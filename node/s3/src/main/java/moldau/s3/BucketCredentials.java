@@ -2,7 +2,7 @@ package moldau.s3;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import moldau.log.tier.ObjectStore.Bucket;
+import moldau.base.objectstore.ObjectStore.Bucket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;

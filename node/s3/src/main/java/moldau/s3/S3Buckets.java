@@ -2,7 +2,7 @@ package moldau.s3;
 
 import java.net.URI;
 import java.time.Duration;
-import moldau.log.tier.ObjectStore;
+import moldau.base.objectstore.ObjectStore;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;

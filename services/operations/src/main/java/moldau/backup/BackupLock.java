@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import moldau.base.objectstore.StoreFault;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
-import moldau.log.tier.StoreFault;
 
 /// Lets one backup at a time write to a location, so that pruning never deletes what another backup builds on.
 ///

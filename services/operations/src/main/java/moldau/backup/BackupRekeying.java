@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import moldau.log.tier.RekeyOutcome;
+import moldau.base.objectstore.RekeyOutcome;
 
 /// Puts the encrypted backups of a location under its current key pair.
 ///

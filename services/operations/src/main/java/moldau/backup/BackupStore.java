@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import moldau.backup.Manifest.RecordFile;
-import moldau.log.tier.KeyRing;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.StoreFault;
+import moldau.base.objectstore.KeyRing;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.StoreFault;
 
 /// The directory or bucket that holds the backups of one cluster. Every method blocks, and may throw [StoreFault].
 ///

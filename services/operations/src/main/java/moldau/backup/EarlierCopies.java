@@ -11,8 +11,8 @@ import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Summary;
 import moldau.backup.Manifest.Topic;
+import moldau.base.objectstore.StoreFault;
 import moldau.client.TopicPartition;
-import moldau.log.tier.StoreFault;
 import moldau.wire.message.MetadataResponse;
 
 /// Decides what a backup need not copy again, because the last complete backup or a failed attempt has it.

@@ -9,8 +9,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import moldau.base.Printable;
-import moldau.log.tier.ChunkSeal;
-import moldau.log.tier.KeyRing;
+import moldau.base.objectstore.ChunkSeal;
+import moldau.base.objectstore.KeyRing;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 

@@ -5,8 +5,8 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import moldau.backup.Manifest.RecordFile;
-import moldau.log.tier.ChunkSeal;
-import moldau.log.tier.ObjectStore;
+import moldau.base.objectstore.ChunkSeal;
+import moldau.base.objectstore.ObjectStore;
 
 /// Encrypts or decrypts one record file from its start, in chunks. Each chunk is authenticated with its number, so a
 /// reader gets no byte that was changed or moved. The manifest has the size, which shows that none is missing.

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.backup.Manifest.RecordFile;
-import moldau.log.tier.ObjectStore;
+import moldau.base.objectstore.ObjectStore;
 
 /// Writes the batches of one partition into files of a bounded size.
 final class RecordFileWriter implements AutoCloseable {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.ArrayList;
 import java.util.Set;
-import moldau.log.tier.KeyRing;
+import moldau.base.objectstore.KeyRing;
 import org.junit.jupiter.api.Test;
 
 class BackupLockTest {

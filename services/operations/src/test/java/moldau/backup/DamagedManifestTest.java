@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import moldau.backup.Manifest.RecordFile;
-import moldau.log.tier.KeyRing;
+import moldau.base.objectstore.KeyRing;
 import org.junit.jupiter.api.Test;
 
 /// A manifest that cannot be read costs its own backup, and no other. Backup `n` begins at second `n`.

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.StoreFault;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.StoreFault;
 
 /// An object store in memory, into whose uploads a test can cut.
 final class MapStore implements ObjectStore {

@@ -45,7 +45,7 @@ class ArchitectureTest {
             entry("base", Set.of()),
             entry("wire", Set.of("base")),
             entry("log", Set.of("base", "wire")),
-            entry("s3", Set.of("base", "wire", "log")),
+            entry("s3", Set.of("base")),
             entry("replication", Set.of("base", "wire")),
             entry("state", Set.of("base", "wire")),
             entry("broker", Set.of("base", "wire", "log", "replication", "state")),
@@ -56,7 +56,7 @@ class ArchitectureTest {
             entry("balance", Set.of("base", "wire", "client")),
             entry("status", Set.of("base", "wire", "client")),
             entry("history", Set.of()),
-            entry("backup", Set.of("base", "wire", "log", "client", "registry", "status")),
+            entry("backup", Set.of("base", "wire", "client", "registry", "status")),
             entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status", "history")),
             entry("proxy", Set.of("base", "wire", "client", "registry", "http")),
             entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
@@ -83,10 +83,7 @@ class ArchitectureTest {
     @Test
     void aServiceSeesNothingOfTheBroker() {
         noClasses().that(SERVICES).should().dependOnClassesThat()
-                .resideInAnyPackage("moldau.broker..", "moldau.state..", "moldau.replication..").check(classes);
-        noClasses().that(SERVICES).should()
-                .dependOnClassesThat(resideInAPackage("moldau.log..").and(not(resideInAPackage("moldau.log.tier"))))
-                .because("backups share the object stores with remote storage, and nothing else of the log")
+                .resideInAnyPackage("moldau.broker..", "moldau.state..", "moldau.replication..", "moldau.log..")
                 .check(classes);
     }
 

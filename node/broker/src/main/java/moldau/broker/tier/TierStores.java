@@ -7,14 +7,14 @@ import java.util.HashMap;
 import moldau.base.LogDir;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
+import moldau.base.objectstore.ChunkSeal;
+import moldau.base.objectstore.FolderStore;
+import moldau.base.objectstore.KeyRing;
+import moldau.base.objectstore.ObjectStore;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
-import moldau.log.tier.ChunkSeal;
-import moldau.log.tier.FolderStore;
-import moldau.log.tier.KeyRing;
-import moldau.log.tier.ObjectStore;
 
 /// Opens the object store and reads the key pairs that settings name. Backups and `moldau rekey` use it too. Every
 /// method throws [SettingsRefused] if what is named cannot be had.

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import moldau.base.fault.Malformed;
+import moldau.base.objectstore.StoreFault;
 
 /// Blocks of segments that are downloaded before their reader asks, so that one reader has several requests under way.
 /// A block is handed out once, and counts against one limit for the node until then. For all threads.

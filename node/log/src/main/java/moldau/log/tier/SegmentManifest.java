@@ -10,6 +10,7 @@ import java.util.Base64;
 import java.util.EnumMap;
 import java.util.Map;
 import moldau.base.fault.Malformed;
+import moldau.base.objectstore.ChunkSeal;
 import moldau.wire.JsonText;
 import moldau.wire.Uuid;
 import moldau.wire.record.RemoteLogSegmentMetadataRecord.LeaderEpoch;

@@ -12,6 +12,11 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.fault.Malformed;
+import moldau.base.objectstore.ChunkSeal;
+import moldau.base.objectstore.KeyRing;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.RekeyOutcome;
+import moldau.base.objectstore.StoreFault;
 import moldau.wire.JsonText;
 
 /// Wraps the keys of tiered segments with the current key pair, while brokers use the store. Every method blocks.

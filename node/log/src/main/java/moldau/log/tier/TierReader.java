@@ -20,7 +20,7 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
 
-/// Finds batches in the tier by offset or by time. Every method blocks, on any thread, and throws [StoreFault], or
+/// Finds batches in the tier by offset or by time. Every method blocks, on any thread, and throws `StoreFault`, or
 /// `Malformed` if what the store has is damaged: no batch is handed on unchecked.
 public final class TierReader {
     private final SegmentObjects objects;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.nio.ByteBuffer;
+import moldau.base.objectstore.StoreFault;
 import org.junit.jupiter.api.Test;
 
 final class ReadAheadTest {

@@ -12,13 +12,13 @@ import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.base.LogDir;
 import moldau.base.World;
+import moldau.base.objectstore.FolderStore;
+import moldau.base.objectstore.KeyRing;
+import moldau.base.objectstore.ObjectStore;
 import moldau.base.settings.Settings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.tier.TierStores;
-import moldau.log.tier.FolderStore;
-import moldau.log.tier.KeyRing;
-import moldau.log.tier.ObjectStore;
 
 /// Opens the directory or bucket that an operator names for backups. A bucket and the key pairs have the settings
 /// of remote storage.

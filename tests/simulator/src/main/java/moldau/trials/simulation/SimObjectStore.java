@@ -4,10 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.StoreFault;
 import moldau.base.sim.Chance;
 import moldau.base.sim.RemoteService;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.StoreFault;
 
 /// An object store as one broker reaches it. All brokers share the objects, and each has troubles of its own: calls
 /// are slow, stall, fail, or take effect and lose their answer.

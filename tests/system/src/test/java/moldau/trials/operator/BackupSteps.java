@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
-import moldau.log.tier.KeyRing;
+import moldau.base.objectstore.KeyRing;
 import moldau.trials.operator.Workplace.Said;
 
 /// The operator backs one cluster up into its own location, and prunes it. Uploads fail, and files get damaged.

@@ -8,9 +8,9 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.StoreFault;
 import moldau.base.sim.RemoteService;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.StoreFault;
 
 /// A bucket in memory, whose uploads can be made to fail.
 final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteService {

@@ -10,6 +10,7 @@ import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.ClusterState;
 import moldau.base.Printable;
+import moldau.base.objectstore.StoreFault;
 import moldau.base.os.OsWorld;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -18,7 +19,6 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
-import moldau.log.tier.StoreFault;
 import moldau.server.backup.BackupLocation;
 
 /// What the commands share: where the backups are, which topics are meant, and how failures are shown.

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import moldau.backup.BackupRekeying;
 import moldau.backup.Workers;
 import moldau.base.Printable;
+import moldau.base.objectstore.ObjectStore;
+import moldau.base.objectstore.RekeyOutcome;
+import moldau.base.objectstore.StoreFault;
 import moldau.base.os.OsWorld;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
@@ -26,10 +29,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.log.tier.ObjectStore;
-import moldau.log.tier.RekeyOutcome;
 import moldau.log.tier.SegmentRekeying;
-import moldau.log.tier.StoreFault;
 
 /// `moldau rekey`: wraps the keys of remote segments and of backups with the key pair that their settings name now.
 public final class RekeyCommand {

@@ -1,4 +1,4 @@
-package moldau.log.tier;
+package moldau.base.objectstore;
 
 import java.nio.ByteBuffer;
 import java.util.List;

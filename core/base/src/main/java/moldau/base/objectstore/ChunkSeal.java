@@ -1,4 +1,4 @@
-package moldau.log.tier;
+package moldau.base.objectstore;
 
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -81,13 +81,13 @@ public final class ChunkSeal {
         return new ChunkSeal(keys.generateKey(), keys.generateKey().getEncoded());
     }
 
-    Wrapped wrap(String keyId, KeyPair pair) throws GeneralSecurityException {
+    public Wrapped wrap(String keyId, KeyPair pair) throws GeneralSecurityException {
         byte[] wrapped = rsa(Cipher.ENCRYPT_MODE, pair.getPublic()).doFinal(key.getEncoded());
         Base64.Encoder base64 = Base64.getEncoder();
         return new Wrapped(keyId + ":" + base64.encodeToString(wrapped), base64.encodeToString(aad));
     }
 
-    static ChunkSeal unwrap(Wrapped wrapped, Map<String, KeyPair> ring) throws GeneralSecurityException {
+    public static ChunkSeal unwrap(Wrapped wrapped, Map<String, KeyPair> ring) throws GeneralSecurityException {
         String id = wrapped.pairId();
         if (!ring.containsKey(id)) {
             throw new GeneralSecurityException("it needs the key '" + id + "', which is not in encryption.key.pairs");

@@ -1,4 +1,4 @@
-package moldau.log.tier;
+package moldau.base.objectstore;
 
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;

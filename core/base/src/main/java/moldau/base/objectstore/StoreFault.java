@@ -1,4 +1,4 @@
-package moldau.log.tier;
+package moldau.base.objectstore;
 
 /// An [ObjectStore] did not do what it was asked. Never final: whoever asked tries again later.
 public final class StoreFault extends RuntimeException {
