@@ -18,7 +18,7 @@ import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
 /// Times one small test, again and again, with an embedded broker of one make.
-/// docs/reference/benchmarks.md has the command.
+/// docs/reference/benchmarks/features.md has the command.
 /// A process measures one make, so that its first start is a cold one.
 void main(String[] words) throws Exception {
     Callable<Running> make = switch (words.length == 0 ? "" : words[0]) {

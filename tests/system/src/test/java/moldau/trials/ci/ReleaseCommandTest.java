@@ -21,7 +21,7 @@ class ReleaseCommandTest {
     @BeforeEach
     void begin(@TempDir Path home) throws Exception {
         clone = new ScratchClone(home, ".ci/release", ".ci/benchmarks", ".ci/endurance", ".ci/steps.sh",
-                ".ci/first-seed", ".ci/benchmark-pages.sh", ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
+                ".ci/first-seed", ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
                 "bin/memory.sh", "README.md", "docs/reference/benchmarks.md");
         clone.commit();
     }
@@ -104,30 +104,6 @@ class ReleaseCommandTest {
         clone.write("../race.md", race.replace("100 | 400", "1 | 4") + "\n## Unknown\n\n" + head);
         clone.run(1, write);
         assertEquals(page, clone.read("docs/reference/benchmarks.md"));
-    }
-
-    @Test
-    void onlyABenchmarkThatHasPassedReplacesItsPage() throws Exception {
-        String page = "docs/reference/benchmarks/speed.md";
-        declare("""
-                . .ci/benchmark-pages.sh
-                speed() { printed '^took' 'cat ../figures; test ! -e ../broken'; }
-                benchmark speed 1 'How fast' speed
-                """);
-        clone.run(0, "printf '#!/bin/sh\\necho Moldau 9.9\\n' > moldau && chmod +x moldau");
-        clone.write("../figures", "starting\ntook 3 s\n");
-        assertEquals(List.of("speed passed"), table(0, ".ci/release"));
-        String written = clone.read(page);
-        assertTrue(written.startsWith("# How fast\n") && written.contains("Moldau 9.9"), written);
-        assertTrue(written.endsWith("```text\ntook 3 s\n```\n"), written);
-
-        clone.write("../figures", "no figure\n");
-        assertEquals(List.of("speed FAILED"), table(1, ".ci/release"));
-        clone.write("../figures", "took 1 s\n");
-        assertEquals(List.of("speed FAILED"), table(1, "touch ../broken && .ci/release"));
-        declare(". .ci/benchmark-pages.sh; benchmark speed 1 Title 'missing peer'\n");
-        assertEquals(List.of("speed PARTIAL"), table(1, ".ci/release"));
-        assertEquals(written, clone.read(page));
     }
 
     /// Replaces the steps of `.ci/release`.
