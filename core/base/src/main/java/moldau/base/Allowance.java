@@ -17,7 +17,9 @@ public final class Allowance {
         this.filledNanos = nowNanos;
     }
 
-    /// @param burstSeconds so many seconds' worth may be saved up
+    /// Creates a full bucket.
+    ///
+    /// @param burstSeconds the bucket's capacity, in seconds of its rate
     public static Allowance full(double perSecond, double burstSeconds, long nowNanos) {
         return new Allowance(perSecond, burstSeconds, perSecond * burstSeconds, nowNanos);
     }

@@ -27,7 +27,7 @@ public final class Containment {
     public enum Part {
         REQUEST, PARTITION, COORDINATOR, JOB, SERVICE;
 
-        /// As the metric and the log name it.
+        /// The name that metrics and log messages use.
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -46,14 +46,14 @@ public final class Containment {
     private Incident latest;
 
     /// @param log writes an error with its stack trace, such as `LOG::error`
-    /// @param unplanted hears of every bug that is not [Planted], such as [World#contained]
+    /// @param unplanted is called with every bug that a test has not [Planted]; an example is [World#contained]
     public Containment(Clock clock, BiConsumer<String, Throwable> log, Consumer<Throwable> unplanted) {
         this.clock = clock;
         this.log = log;
         this.unplanted = unplanted;
     }
 
-    /// For a part that runs outside a node: it throws every bug on.
+    /// Returns a containment that rethrows every bug, for code that runs outside a node.
     public static Containment none(Clock clock) {
         return new Containment(clock, (_, _) -> {}, bug -> {
             throw new Uncontainable("there is no node", bug);
@@ -72,7 +72,7 @@ public final class Containment {
         if (!Planted.isIn(bug)) unplanted.accept(bug);
     }
 
-    /// Reports the bugs of connections to other nodes. Whoever calls it closes the connection.
+    /// Returns a guard that reports bugs in connections to other nodes. The caller must close the connection.
     public Guard ofLinks() {
         return bug -> report(Part.REQUEST, "exchange with another node", bug);
     }
@@ -83,7 +83,7 @@ public final class Containment {
         counts.merge(part, 1L, Long::sum);
         latest = new Incident(part, subject, rootOf(bug).toString(), nowMs);
 
-        // A partition fails only a few times, and its operator needs every name.
+        // These are always logged: a partition fails only a few times, and the operator needs the name of each.
         if (part == Part.PARTITION || part == Part.COORDINATOR) return true;
         String place = part + " " + placeOf(rootOf(bug));
         Long loggedMs = loggedAtMs.get(place);

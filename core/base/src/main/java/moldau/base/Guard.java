@@ -23,12 +23,12 @@ public interface Guard {
         return () -> run(task);
     }
 
-    /// As [#task], for what waits for an answer.
+    /// As [#task], for a callback that receives a result.
     default <T> Consumer<T> callback(Consumer<T> callback) {
         return answer -> run(() -> callback.accept(answer));
     }
 
-    /// As [#task], for what waits for a job of [Work].
+    /// As [#task], for the completion callback of a [Work] job.
     default Work.Done done(Work.Done done) {
         return failure -> run(() -> done.done(failure));
     }

@@ -3,57 +3,57 @@ package moldau.base;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Log-ins by Kerberos (RFC 4120), said as SASL's GSSAPI has it (RFC 4752).
+/// Kerberos authentication (RFC 4120) over SASL/GSSAPI (RFC 4752).
 ///
-/// All of it blocks: files are read, and who asks to be let in may have to ask a KDC first.
+/// Every method blocks, because it reads files or, on the client side, may have to contact a KDC.
 public interface Kerberos {
-    /// The end that lets others in, by a key of its own; each log-in has one [Talk] of it. Needs no KDC.
+    /// Returns the server side, which supplies one [Talk] per authentication. It needs no KDC.
     ///
-    /// @param keytab file that has the key
-    /// @param principal whose it is, such as `kafka/broker-1.example.org@EXAMPLE.ORG`
+    /// @param keytab the file that holds the server's key
+    /// @param principal the server's principal, such as `kafka/broker-1.example.org@EXAMPLE.ORG`
     /// @throws IllegalArgumentException if there is no such key
     Supplier<Talk> acceptor(String keytab, String principal);
 
-    /// Whether a file has a key.
+    /// Checks that the keytab holds a key for the principal.
     ///
-    /// @throws IllegalArgumentException if it has none, and why
+    /// @throws IllegalArgumentException with the reason, if it does not
     void check(String keytab, String principal);
 
-    /// Gets a ticket for whoever the options name, from a KDC or from where `kinit` has put it.
+    /// Obtains a ticket-granting ticket from a KDC, or from the ticket cache that `kinit` has filled.
     ///
-    /// @param options as JAAS has them for `Krb5LoginModule`
-    /// @throws moldau.base.fault.Malformed if there is none to be had, and why
+    /// @param options the JAAS options of `Krb5LoginModule`
+    /// @throws moldau.base.fault.Malformed with the reason, if no ticket can be obtained
     Ticket logIn(Map<String, String> options);
 
     /// The realm of this machine; empty if its settings name none.
     String realm();
 
-    /// What one shows to be let in.
+    /// A client's ticket-granting ticket.
     interface Ticket {
-        /// When it was made, as calendars have it.
+        /// When the ticket became valid, in milliseconds since the epoch.
         long sinceMs();
 
-        /// When it is of no more use.
+        /// When the ticket expires, in milliseconds since the epoch.
         long untilMs();
 
-        /// One log-in.
+        /// Starts the client side of one authentication.
         ///
-        /// @param service the first part of the other end's principal, such as `kafka`
-        /// @param host the second part; that of an address is looked up
+        /// @param service the first part of the server's principal, such as `kafka`
+        /// @param host the second part; an IP address is resolved to its host name
         Talk talk(String service, String host);
     }
 
-    /// One end of one log-in.
+    /// The client or server side of one GSSAPI exchange.
     interface Talk {
-        /// What is said to a message of the other end; the first one of who asks is empty.
+        /// Returns the reply to a token of the peer. The client starts the exchange by passing an empty token.
         ///
-        /// @throws moldau.base.fault.Malformed if the other end does not prove who it is
+        /// @throws moldau.base.fault.Malformed if the peer fails to authenticate
         byte[] answer(byte[] message);
 
         /// Whether the other end has proved who it is.
         boolean isOver();
 
-        /// The principal of who was let in, as its ticket has it.
+        /// The principal of the authenticated peer.
         String peer();
     }
 }

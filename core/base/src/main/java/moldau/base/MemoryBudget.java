@@ -12,7 +12,7 @@ package moldau.base;
 /// @param heapBytes the JVM's limit for its heap
 /// @param directBytes the JVM's limit for direct buffers
 public record MemoryBudget(long heapBytes, long directBytes) {
-    /// For a world that does not know the limits of its JVM, or shares them with somebody else's program.
+    /// The budget to use if the JVM's limits are unknown, or if the JVM is shared with an application.
     public static final MemoryBudget DEFAULT = new MemoryBudget(512L << 20, 512L << 20);
 
     public MemoryBudget {
@@ -25,7 +25,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return directBytes / 2;
     }
 
-    /// The largest request that is sure to find room some time, whatever the other connections hold.
+    /// The largest request that is guaranteed to get a buffer eventually, whatever the other connections hold.
     public int requestBytesMax() {
         return Buffers.Budget.frameBytesMax(connectionBytes());
     }
@@ -36,7 +36,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return (int) Math.min(heapBytes >> 10, Integer.MAX_VALUE);
     }
 
-    /// The connections that the heap has room for, with what each holds without being charged for it.
+    /// The most connections that fit into the heap, given the overhead of each that no budget accounts for.
     public int connectionsMax(boolean withTls) {
         return (int) Math.min(heapBytes / (withTls ? 32 << 10 : 8 << 10), Integer.MAX_VALUE);
     }
@@ -51,7 +51,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return (int) Math.min(heapBytes >> 13, Integer.MAX_VALUE);
     }
 
-    /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
+    /// Memory for responses from other nodes, mostly those to follower fetches. Clients cannot use this share up.
     public long replicationBytes() {
         return directBytes / 16 * 3;
     }
@@ -71,7 +71,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return heapBytes / 4;
     }
 
-    /// What share groups remember of jobs that wait.
+    /// Memory for the state that share groups keep about waiting records.
     public long queueBytes() {
         return heapBytes / 8;
     }
@@ -81,7 +81,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return heapBytes / 32 * 3;
     }
 
-    /// What the broker remembers of the partitions that consumers fetch.
+    /// Memory for the fetch sessions of consumers.
     public long sessionBytes() {
         return heapBytes / 32;
     }

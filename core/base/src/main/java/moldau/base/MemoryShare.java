@@ -33,12 +33,12 @@ public final class MemoryShare {
         return Math.max(0, limitBytes - usedBytes());
     }
 
-    /// What readers may still take. They leave half of the share to the responses that nobody can do without.
+    /// The bytes that fetches may still take. They leave half of the share to essential responses.
     public long readerRoomBytes() {
         return Math.max(0, limitBytes / 2 - usedBytes());
     }
 
-    /// What one reader may take at once: less as memory gets short, and 0 only when it has to wait.
+    /// The most bytes that one fetch may take at once. This shrinks as memory gets short; 0 means that it must wait.
     public int portionBytes() {
         return (int) Math.min((readerRoomBytes() + 3) / 4, Integer.MAX_VALUE);
     }
@@ -55,7 +55,8 @@ public final class MemoryShare {
         return roomBytes() > 0 || reservedBytes.get() < limitBytes / 2;
     }
 
-    /// As [#tryCharge], for those who have half of the share whatever readers hold. [#unreserve] gives it back.
+    /// As [#tryCharge], but may use the half of the share that is reserved, however much fetches hold. Release the
+    /// bytes with [#unreserve].
     public boolean tryReserve(long bytes) {
         if (!canReserve()) return false;
         reservedBytes.addAndGet(bytes);

@@ -14,7 +14,7 @@ public record MemoryShares(MemoryShare responses, MemoryShare sessions, MemorySh
                 new UnpackLock());
     }
 
-    /// All that is charged to clients now: their shares, and its pooled buffers.
+    /// Returns the current use of the pooled buffers and of the heap shares that clients are charged to.
     ///
     /// @param loop any loop of the node, since all charge their buffers to the same budgets
     public List<MemoryUse> use(Loop loop) {

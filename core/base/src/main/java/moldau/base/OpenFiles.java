@@ -16,12 +16,12 @@ public record OpenFiles(int limit) {
     private static final int RESERVE_MIN = 160;
     private static final int SHARED_MIN = 16;
 
-    /// Files of logs that stay open between uses, in all directories together.
+    /// The most log files that stay open between uses, in all log directories together.
     public int keptMax() {
         return shared() / 4;
     }
 
-    /// Files from which something is being sent: they stay open until it has left, kept or not.
+    /// The most files that may be held open by responses that are still being sent from them.
     public int sentMax() {
         return shared() / 4;
     }
@@ -30,7 +30,7 @@ public record OpenFiles(int limit) {
         return shared() / 2;
     }
 
-    /// To the controller's listeners of a node that is a broker too: out of the reserve.
+    /// The most connections to the controller listeners of a combined node. They come out of the reserve.
     public int controllerConnectionsMax() {
         return reserve() / 2;
     }

@@ -6,7 +6,7 @@ import moldau.base.fault.WebFault;
 
 /// Single HTTP requests to the addresses that settings name. Requests and pauses block.
 public interface Web {
-    /// Of a simulated machine, which reaches no server.
+    /// The implementation for simulations, in which every request fails.
     Web NONE = new Web() {
         @Override
         public Response send(Request request, Route route) {
@@ -21,7 +21,7 @@ public interface Web {
 
     /// @param body to be posted; null for a GET
     record Request(String url, Map<String, String> headers, byte[] body) {
-        /// The headers and the body may hold credentials.
+        /// Returns only the URL, because the headers and the body may hold credentials.
         @Override
         public String toString() {
             return url;

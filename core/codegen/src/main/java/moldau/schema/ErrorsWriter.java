@@ -51,7 +51,7 @@ final class ErrorsWriter {
         return new Row(Integer.parseInt(head.group(1)), head.group(2), head.group(3) != null, sentence.group(1));
     }
 
-    /// The text of the class. Once.
+    /// Generates the source of the class. Call it only once.
     String java() {
         code.lines("// Generated from wire/src/main/schema/" + FILE + ": change it there.", "package moldau.wire;", "")
                 .doc("The codes by which a response says what went wrong. They travel as `short`, so the constants"

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterPlan {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPlan.class);
 
-    /// Each has threads and buffers in the test's process, and all of them vote.
+    /// The cluster size is limited, because each node is a voter and has threads and buffers in the test's process.
     private static final int NODES_MAX = 9;
     private static final String HOST = "127.0.0.1";
     private static final String CONTROLLER = "CONTROLLER";
@@ -113,7 +113,8 @@ final class ClusterPlan {
         return path;
     }
 
-    /// The test's own listeners, if it names any, with free ports for its zeros; and the controller's beside them.
+    /// Builds a node's listener settings: the test's listeners or a default, with a free port for each port 0, plus the
+    /// controller listener.
     private Map<String, String> listening(int index, HeldPorts held, String controller) {
         var names = new ArrayList<String>();
         var listeners = new StringJoiner(",");

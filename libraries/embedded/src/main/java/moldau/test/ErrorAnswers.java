@@ -42,7 +42,7 @@ import moldau.wire.message.SyncGroupResponse;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
 
-/// Answers that say no to all that a request asks, each in the place where clients look for its error.
+/// Builds responses that fail a whole request, with the error code in the fields where clients look for it.
 final class ErrorAnswers {
     private static final int COORDINATORS_IN_ROWS = 4;
     private static final int GROUPS_IN_ROWS = 8;

@@ -13,7 +13,7 @@ import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.ProduceRequest;
 
-/// Stands before the handlers of a loop, and carries out the faults that were ordered.
+/// Wraps the request handlers of an event loop, and applies the faults that a test has injected.
 record FaultyApis(Apis handlers, OrderedFaults faults, Clock clock) implements Apis {
     private static final String ORDERED = "the test injected this fault";
 
@@ -30,7 +30,8 @@ record FaultyApis(Apis handlers, OrderedFaults faults, Clock clock) implements A
                 handlers.handle(request, responder);
                 return;
             }
-            // Within a session a fetch names no partitions to refuse: without one its client names them all again.
+            // An incremental fetch may list no partitions to fail. Dropping its session makes the client send a full
+            // fetch.
             if (fetch.sessionEpoch() > 0 && fault.effect() instanceof OrderedFault.Refusal) {
                 responder.send(FetchResponse.DEFAULT.withErrorCode(Errors.FETCH_SESSION_ID_NOT_FOUND)::write);
                 return;
@@ -83,7 +84,7 @@ record FaultyApis(Apis handlers, OrderedFaults faults, Clock clock) implements A
     }
 
     private record Delaying(Request request, Responder client, Clock clock, long nanos) implements Responder {
-        /// The answer is written at once, since what it is made of is only borrowed.
+        /// Serializes the response before the delay, because its buffers are only borrowed.
         @Override
         public void send(Body body) {
             var out = new WireWriter().begin();

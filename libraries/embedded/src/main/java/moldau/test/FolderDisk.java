@@ -8,10 +8,11 @@ import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
 
-/// A real directory that remembers what is open in it, since no end of a process closes that for a killed node.
+/// A real directory that tracks its open files, so that they can be closed when an embedded node is killed but the
+/// process lives on.
 final class FolderDisk implements Disk {
     private final Disk real;
-    /// Those that the node has closed and forgotten go by themselves.
+    /// The references are weak, so files that the node no longer uses drop out of the set.
     private final Set<File> opened = Collections.newSetFromMap(new WeakHashMap<>());
 
     FolderDisk(Disk real) {

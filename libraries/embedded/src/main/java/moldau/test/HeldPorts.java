@@ -9,14 +9,15 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.HashMap;
 import java.util.Map;
 
-/// The ports that were chosen for a node. While it does not listen at one, a socket is bound there that refuses all who
-/// come: so the system gives it to nobody else, in any process.
+/// Reserves a node's ports. While the node is not listening on a port, a socket that refuses all connections stays
+/// bound to it, so that no other process is given the port.
 final class HeldPorts {
     private final Map<Integer, String> hosts = new HashMap<>();
     private final Map<Integer, SocketChannel> held = new HashMap<>();
 
-    /// @param host empty for all of this machine
-    /// @return a free port
+    /// Reserves a free port and returns it.
+    ///
+    /// @param host empty for all interfaces
     synchronized int take(String host) {
         try {
             int port = hold(host, 0);
@@ -29,7 +30,7 @@ final class HeldPorts {
         }
     }
 
-    /// The node is about to listen there.
+    /// Releases the reservation of a port, because the node is about to listen on it.
     synchronized void handOver(int port) {
         SocketChannel socket = held.remove(port);
         if (socket == null) return;
@@ -40,13 +41,13 @@ final class HeldPorts {
         }
     }
 
-    /// The node listens no more.
+    /// Reserves the ports again after the node has stopped.
     synchronized void takeBack() {
         hosts.forEach((port, host) -> {
             try {
                 if (!held.containsKey(port)) hold(host, port);
             } catch (IOException _) {
-                // If somebody else was quicker, a restart will say so.
+                // Another process has taken the port. A restart of the node will report that.
             }
         });
     }

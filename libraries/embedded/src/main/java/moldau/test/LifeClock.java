@@ -6,10 +6,11 @@ import java.util.function.LongSupplier;
 import moldau.base.Clock;
 import moldau.base.Loop;
 
-/// The clock of one life of a node. The date is the test's everywhere. Deadlines leap apart for the controller's loop
-/// and for all else: a week that passes for retention must not end the broker's session, or have voters elect anew.
+/// The clock of an embedded node between one start and stop. All threads see the test's wall-clock time. Monotonic time
+/// jumps separately for the controller's event loop, so that skipping a week for retention neither expires the broker's
+/// session nor causes an election.
 final class LifeClock implements Clock {
-    /// Longer than anything is waited for, and short enough for nanoseconds to be counted.
+    /// The largest jump of monotonic time. It exceeds every timeout, and does not overflow as nanoseconds.
     private static final Duration LEAP_MAX = Duration.ofDays(366);
 
     private final LongSupplier dateAheadMs;
@@ -43,7 +44,8 @@ final class LifeClock implements Clock {
         return new Clock() {
             @Override
             public long nowNanos() {
-                // In this order, so that a loop cannot see a leap and miss that its timers were held before the leap.
+                // Read the time before `heldNanos`. Otherwise a loop could see a jump, but miss that its timers were
+                // held before it.
                 long nowNanos = LifeClock.this.nowNanos();
                 Long held = heldNanos;
                 return held == null || isOnController() ? nowNanos : held;
@@ -74,7 +76,8 @@ final class LifeClock implements Clock {
         dataAheadNanos.addAndGet((time.compareTo(LEAP_MAX) > 0 ? LEAP_MAX : time).toNanos());
     }
 
-    /// Data loops leap along: a deadline that they set for the controller's must not lie in its past.
+    /// Advances the controller's clock, and that of the data loops too, so that a deadline that they set for the
+    /// controller is not already in its past.
     void leapWithController(Duration time) {
         leap(time);
         controllerAheadNanos.addAndGet(time.toNanos());

@@ -18,8 +18,8 @@ import moldau.base.os.OsWorld;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The machine of a node in a test, for one life. Closing it does what the end of a process would: nothing runs any
-/// more, and files, locks and sockets are given back, whether the node was asked or not.
+/// The threads, disks and network of an embedded node between one start and stop. Closing it acts like a process exit:
+/// all work stops, and files, locks and sockets are released, with or without a clean shutdown.
 final class LifeWorld extends OsWorld {
     private static final Logger LOG = LoggerFactory.getLogger(LifeWorld.class);
     private static final int WORKERS = 4;
@@ -45,8 +45,8 @@ final class LifeWorld extends OsWorld {
         clock.controllerIs(loops().controller());
     }
 
-    /// @param memory the disks, which outlast a life; null for real folders
-    /// @param failures hears of what would halt a process of the node's own
+    /// @param memory the in-memory disks, which survive a restart; null for real directories
+    /// @param failures is called with errors that would halt a standalone node
     static LifeWorld of(String name, int loops, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
             Consumer<Throwable> failures) {
         var failure = new AtomicReference<Throwable>();
@@ -68,7 +68,7 @@ final class LifeWorld extends OsWorld {
         failures.accept(why);
     }
 
-    /// The first thing that went wrong inside the node in this life; null if nothing has.
+    /// The node's first internal failure since this start; null if there was none.
     Throwable failure() {
         return failure.get();
     }
@@ -99,7 +99,8 @@ final class LifeWorld extends OsWorld {
         return whileAlive(super.workApart(purpose, threadsMax));
     }
 
-    /// Jobs that wait when the life ends are left undone: the next life may have their files by then.
+    /// Wraps a pool so that queued jobs are skipped once the node has stopped, because a restarted node may be using
+    /// their files.
     private Work whileAlive(Work pool) {
         return (lane, job, answerOn, done) -> pool.run(lane, () -> {
             if (workers.add(Thread.currentThread())) workers.removeIf(each -> !each.isAlive());
@@ -122,7 +123,7 @@ final class LifeWorld extends OsWorld {
         ports.takeBack();
     }
 
-    /// A port is let go only in the moment in which it is listened at.
+    /// A network that releases a reserved port only just before listening on it.
     private record AtHeldPorts(Network real, HeldPorts ports) implements Network {
         @Override
         public Listener listen(Endpoint at, Loop[] loops, Accept accept) {

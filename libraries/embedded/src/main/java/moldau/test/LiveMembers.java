@@ -52,7 +52,7 @@ final class LiveMembers {
         return heard.values().stream().allMatch(each -> each.atNanos - nanos > 0 || each.isSilent());
     }
 
-    /// `handlers`, with their heartbeats noted on the way.
+    /// Wraps `handlers` to record the heartbeats of group members.
     Apis before(Apis handlers) {
         return new Apis() {
             @Override
@@ -88,7 +88,8 @@ final class LiveMembers {
         return noting == null ? responder : noting;
     }
 
-    /// Null for a request that says nothing of members, and for a malformed one, which its handler refuses.
+    /// Parses a request about group membership. Returns null for any other request, and for a malformed one, which its
+    /// handler rejects.
     private static Object question(Request request) {
         try {
             return switch (request.api()) {

@@ -18,7 +18,7 @@ final class MemoryContent implements MemoryDisk.Entry {
     private long size;
     private long modifiedWallMs;
 
-    /// @param charge is told of bytes that are taken, and may refuse them; negative ones are given back
+    /// @param charge is called with each allocation in bytes and may throw to refuse it; a negative number frees bytes
     MemoryContent(LongConsumer charge, LongSupplier wallMs) {
         this.charge = charge;
         this.wallMs = wallMs;
@@ -71,7 +71,7 @@ final class MemoryContent implements MemoryDisk.Entry {
         size = Math.max(size, to);
     }
 
-    /// It has no name any more, and counts for nothing. Who has it open may go on.
+    /// Stops counting a deleted file against the disk's capacity. Open handles keep working.
     synchronized void deleted() {
         charge.accept((long) -PAGE_BYTES * pages.size());
         charge = _ -> {};

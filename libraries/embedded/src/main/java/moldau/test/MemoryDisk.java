@@ -9,9 +9,9 @@ import moldau.base.LogDir;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 
-/// A log directory on the heap. All that is written is as good as synced, and outlasts the node's lives.
+/// A log directory on the heap. Every write counts as synced, and survives restarts of the node.
 final class MemoryDisk implements Disk {
-    /// Beyond it the disk is full, which fails a write and not the whole run of tests.
+    /// The disk's capacity. A write beyond it fails, instead of an `OutOfMemoryError` ending the whole test run.
     private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
 
     private final LogDir dir;
@@ -19,7 +19,7 @@ final class MemoryDisk implements Disk {
     private final Directory root = new Directory(new TreeMap<>());
     private final AtomicLong usedBytes = new AtomicLong();
 
-    /// What has a name in a directory.
+    /// A file or a subdirectory.
     sealed interface Entry permits Directory, MemoryContent {}
 
     private record Directory(TreeMap<String, Entry> entries) implements Entry {}
@@ -94,7 +94,7 @@ final class MemoryDisk implements Disk {
     @Override
     public void syncDirectory(Path directory) {}
 
-    /// Only its own node can reach it.
+    /// No lock is needed, because only one node can reach this disk.
     @Override
     public void lock() {}
 

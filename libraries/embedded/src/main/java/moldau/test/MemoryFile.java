@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import moldau.base.Disk;
 import moldau.base.Path;
 
-/// An open file of a [MemoryDisk]. It holds nothing that would have to be given back.
+/// An open file of a [MemoryDisk]. Closing it has nothing to release.
 record MemoryFile(Path path, MemoryContent content) implements Disk.File {
     private record Range(Disk.File file, long position, int bytes) implements Disk.Slice {
         @Override

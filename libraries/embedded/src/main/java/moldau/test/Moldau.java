@@ -27,10 +27,10 @@ public final class Moldau implements AutoCloseable {
     private final MoldauCluster cluster;
     private final NodeSettings settings;
     private final HeldPorts ports;
-    /// Null where the data lie in folders.
+    /// The in-memory disks; null if the data is in real directories.
     private final Map<LogDir, MemoryDisk> memory;
     private final OrderedFaults faults = new OrderedFaults();
-    /// The first thing that went wrong inside, in any life.
+    /// The node's first internal failure, kept across restarts.
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     /// Null while it is down.
     private volatile NodeLife life;

@@ -35,7 +35,7 @@ public final class MoldauCluster implements AutoCloseable {
         NodeLife first = lives().getFirst();
         if (nodes.size() > 1) first.hastenElection();
         awaitReady();
-        // Else the first consumer of each test would be told to come again, and wait a tenth of a second.
+        // Create the offsets topic now. Otherwise the first consumer of each test would have to retry after 100 ms.
         first.createOffsetsTopic();
         awaitTopic(CoordinatorTopics.OFFSETS);
         topics.forEach((name, partitions) -> {
@@ -95,7 +95,7 @@ public final class MoldauCluster implements AutoCloseable {
     }
 
     private List<RuntimeException> closeAll() {
-        // The last would wait for a quorum to hand over to.
+        // Kill the nodes, because a clean shutdown of the last ones would wait for a quorum that is gone.
         if (nodes.size() > 1) nodes.forEach(Moldau::kill);
         var failures = new ArrayList<RuntimeException>();
         for (Moldau each : nodes) {
@@ -108,12 +108,12 @@ public final class MoldauCluster implements AutoCloseable {
         return failures;
     }
 
-    /// What empty directories are formatted with.
+    /// The cluster id with which empty log directories are formatted.
     String id() {
         return id;
     }
 
-    /// Until all that run serve and know of each other, if they can.
+    /// Waits until all running nodes are ready and see each other as active. Returns at once if they are no quorum.
     void awaitReady() {
         List<NodeLife> running = lives();
         if (!isQuorum(running)) return;

@@ -41,7 +41,7 @@ public final class MoldauExtension implements ParameterResolver, AfterEachCallba
     @Override
     public Moldau resolveParameter(ParameterContext parameter, ExtensionContext context) {
         ExtensionContext.Store store = context.getStore(namespace);
-        // Tests that run side by side may come with the context of their class.
+        // Tests that run in parallel may share the context of their class.
         synchronized (context) {
             Moldau node = store.get(Moldau.class, Moldau.class);
             if (node == null) {
@@ -62,7 +62,8 @@ public final class MoldauExtension implements ParameterResolver, AfterEachCallba
         close(context);
     }
 
-    /// A store gives what those around it have, but removes only its own.
+    /// Closes only the node that this context started: a JUnit store reads from its parents, but does not remove from
+    /// them.
     private void close(ExtensionContext context) {
         Moldau node = context.getStore(namespace).remove(Moldau.class, Moldau.class);
         if (node != null) node.close();

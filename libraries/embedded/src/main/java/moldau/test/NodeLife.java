@@ -30,9 +30,9 @@ import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.Response;
 
-/// A node in a test from one start to its end, and the waiting for it on the test's thread.
+/// One run of an embedded node, from start to stop, with the methods by which the test's thread waits for it.
 final class NodeLife {
-    /// For anything that a node is asked: a test should fail, not hang.
+    /// The timeout of every wait for the node, so that a test fails instead of hanging.
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LOOK_AGAIN = Duration.ofNanos(500_000);
     private static final Duration LEAP_AGAIN = Duration.ofMillis(20);
@@ -42,7 +42,7 @@ final class NodeLife {
     private final Node node;
     private final LiveMembers members;
 
-    /// Opens the directories, and goes on by itself.
+    /// Opens the log directories. The rest of the startup is asynchronous.
     NodeLife(LifeWorld world, NodeSettings settings, String clusterId, OrderedFaults faults) {
         this.world = world;
         this.controller = world.loops().controller();
@@ -53,7 +53,7 @@ final class NodeLife {
         node.broken().thenAccept(world::failed);
     }
 
-    /// By itself a node does so only where it is the one voter.
+    /// Formats empty log directories. A node does that by itself only if it is the only voter.
     private void formatIfEmpty(NodeSettings settings, String clusterId) {
         var all = new Directories(world, settings.logDirs().stream().map(LogDir::new).toList(),
                 new LogDir(settings.metadataLogDir()));
@@ -66,13 +66,13 @@ final class NodeLife {
         return node.settings().nodeId();
     }
 
-    /// Has this voter stand first, where all would wait out their timeouts.
+    /// Advances this voter's clock past its election timeout, so that the first election starts at once.
     void hastenElection() {
         controller.insist(() -> world.clock().leapWithController(
                 time(QuorumSettings.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS).multipliedBy(2)));
     }
 
-    /// @param isAlone no other node minds if time leaps here
+    /// @param isAlone whether this is the only node, so that its clock may jump without affecting others
     void awaitReady(boolean isAlone) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!isDone(node.ready(), LEAP_AGAIN)) {
@@ -83,7 +83,8 @@ final class NodeLife {
         outcome(node.ready(), "its start");
     }
 
-    /// A controller takes no broker while the session of its former life lasts.
+    /// Advances the clock past the broker's session from before the restart, during which the controller rejects a new
+    /// registration.
     private void outliveFormerSession() {
         if (node.brokerEpoch() >= 0 || node.image().broker(id()) == null) return;
         world.clock().leapWithController(time(QuorumSettings.BROKER_SESSION_TIMEOUT_MS));
@@ -94,7 +95,8 @@ final class NodeLife {
                 .create(Set.of(CoordinatorTopics.OFFSETS)));
     }
 
-    /// Asks the controller as the node itself, so that no listener, rule or ordered fault stands in the way.
+    /// Sends CreateTopics to the controller as the node itself, which bypasses client listeners, ACLs and injected
+    /// faults.
     void createTopic(String name, int partitions, Map<String, String> settings) {
         int replicas = node.settings().settings().get(BrokerSettings.DEFAULT_REPLICATION_FACTOR);
         var topic = CreateTopicsRequest.Topic.DEFAULT.withName(name).withNumPartitions(partitions)
@@ -111,14 +113,14 @@ final class NodeLife {
                 + (made.errorMessage() == null ? Errors.message(made.errorCode()) : made.errorMessage()));
     }
 
-    /// Whether it is so by what the node knows of the cluster.
+    /// Tests a condition on the node's current metadata image.
     boolean shows(Predicate<ClusterImage> wanted) {
         var isSo = new CompletableFuture<Boolean>();
         controller.insist(() -> isSo.complete(wanted.test(node.image())));
         return outcome(isSo, "the cluster metadata");
     }
 
-    /// Until it is so, and clients are told.
+    /// Waits until the metadata image meets the condition and has been applied, so that clients see it.
     void await(String what, Predicate<ClusterImage> wanted) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!shows(image -> wanted.test(image) && node.appliedEnd() >= node.imageEnd())) {
@@ -128,7 +130,7 @@ final class NodeLife {
         }
     }
 
-    /// Moves the clock, and holds back what is due by that until [#catchUp].
+    /// Advances the clock, but holds back the expired timers until [#catchUp].
     void leap(Duration time) {
         world.clock().holdTimers();
         world.clock().leap(time);
@@ -202,7 +204,7 @@ final class NodeLife {
         }
     }
 
-    /// What a failed task was to do will never be done, so waiting for it ends at once.
+    /// Throws if the node has had an internal failure, because the awaited event may then never happen.
     private void checkWell(String what) {
         Throwable why = world.failure();
         if (why == null) return;

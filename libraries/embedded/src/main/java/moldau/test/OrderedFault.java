@@ -47,7 +47,9 @@ public final class OrderedFault implements AutoCloseable {
         return left == 0;
     }
 
-    /// @return false if it is over
+    /// Counts one request as affected.
+    ///
+    /// @return false if the fault has already ended
     synchronized boolean strike() {
         if (left == 0) return false;
         left--;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import moldau.wire.message.Api;
 
-/// The faults that were ordered of one node. Of several for one kind of request the oldest counts, until it is over.
+/// The faults that were injected into one node. If several target the same API, the oldest active one applies.
 final class OrderedFaults {
     private final List<OrderedFault> all = new CopyOnWriteArrayList<>();
 

@@ -14,13 +14,13 @@ import moldau.wire.message.Api;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.ShareFetchRequest;
 
-/// Shortens the wait of young consumers' fetches for any record at all.
+/// Shortens the maximum wait of consumer fetches on new connections, if `fetch.min.bytes` is at most 1.
 ///
-/// A consumer that closes waits for its last fetch: half a second, which is most of a short test. It cannot tell an
-/// early empty answer from a late one. The older its connection, the longer the wait, so that idle ones cost nothing.
+/// A closing consumer waits for its last fetch, and that half second is most of a short test. An early empty response
+/// is harmless. The wait grows with the age of the connection, so that idle consumers do not spin.
 final class ShortPolls implements Apis {
     private static final int WAIT_MS_MIN = 2;
-    /// A connection's age over the wait that it is granted.
+    /// A fetch may wait for the age of its connection divided by this.
     private static final int AGE_PER_WAIT = 8;
 
     private final Apis handlers;

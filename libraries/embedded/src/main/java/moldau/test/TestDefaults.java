@@ -10,8 +10,8 @@ import moldau.broker.config.QuorumSettings;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.config.TransactionSettings;
 
-/// Where a node in a test differs from Kafka's defaults, unless the test says otherwise: nobody waits for others who
-/// might come, and nothing is made for thousands of clients.
+/// The defaults in which an embedded node differs from Kafka: no rebalance delays, short intervals, and small internal
+/// topics and buffers. A test can override them.
 final class TestDefaults {
     private static final int REPLICAS_MAX = 3;
     private static final int MEMBER_HEARTBEAT_MS = 100;
@@ -52,7 +52,7 @@ final class TestDefaults {
                 GroupCoordinatorSettings.GROUP_CONSUMER_ASSIGNMENT_INTERVAL_MS,
                 GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNMENT_INTERVAL_MS,
                 ShareGroupSettings.GROUP_SHARE_ASSIGNMENT_INTERVAL_MS);
-        // Members of these groups learn what they are to read by their heartbeats.
+        // Members of these groups receive their assignments in heartbeat responses, so the interval is short.
         put(MEMBER_HEARTBEAT_MS, GroupCoordinatorSettings.GROUP_CONSUMER_HEARTBEAT_INTERVAL_MS,
                 GroupCoordinatorSettings.GROUP_CONSUMER_MIN_HEARTBEAT_INTERVAL_MS,
                 GroupCoordinatorSettings.GROUP_STREAMS_HEARTBEAT_INTERVAL_MS,
@@ -62,8 +62,9 @@ final class TestDefaults {
                 GroupCoordinatorSettings.GROUP_MIN_SESSION_TIMEOUT_MS);
     }
 
-    /// A node alone has nobody to fail over to, and should outlast a stop at a breakpoint. Its start is watched by the
-    /// machine's clock, since its own may leap then.
+    /// Sets the quorum's timeouts. A single node cannot fail over, so its session is long enough to survive a
+    /// breakpoint. Its registration never times out, because its clock may jump during startup; the test's wait has a
+    /// real timeout instead.
     private void quorum(int nodes) {
         if (nodes == 1) {
             put(600_000, QuorumSettings.BROKER_SESSION_TIMEOUT_MS);

@@ -36,10 +36,10 @@ import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `authorizer.class.name`.
+/// Adapts the plug-in of `authorizer.class.name`.
 final class AdaptedAuthorizer implements PluginAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(AdaptedAuthorizer.class);
-    /// After so long it is said that a listener still waits.
+    /// The delay before a warning that a listener is still waiting for the authorizer to start.
     private static final long WAIT_MS = 5_000;
     /// This many requests of different connections are authorized at the same time. Idle threads end.
     private static final int THREADS_MAX = 16;
@@ -69,8 +69,8 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         this.controllerThreads = plugin.threads("controller", THREADS_MAX, WAITING_MAX);
     }
 
-    /// Controllers' listeners are named as early, for without them there is no cluster that rules could be read from.
-    /// Whether they may serve at once is still the authorizer's to say.
+    /// Starts the authorizer. Controller listeners are passed as early-start listeners, because ACLs cannot be read
+    /// from a cluster that has no controller. The authorizer still decides when each listener opens.
     void start(String clusterId) {
         List<Endpoint> endpoints = node.listeners().stream().map(each -> new Endpoint(each.name(),
                 SecurityProtocol.valueOf(each.protocol().name()), each.at().host(), each.at().port())).toList();
@@ -129,7 +129,8 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
 
     private final class OfRequest implements Judge {
         private final RequestContexts.Facts facts;
-        /// No connection is accepted before; should a request come all the same, it is denied.
+        /// Whether the authorizer has started for this listener. If a request arrives earlier, which it should not, it
+        /// is denied.
         private final boolean isReady;
 
         OfRequest(RequestContexts.Facts facts) {

@@ -115,7 +115,8 @@ final class AdaptedLoginHandler implements LoginHandler {
                 token.lifetimeMs(), negotiated);
     }
 
-    /// A plug-in's own words may quote credentials, so they go neither to the client nor to the audit log.
+    /// Calls an idle handler. Its exception messages may quote credentials, so neither the client nor the audit log
+    /// gets them.
     private <A> Optional<A> ask(Question<A> question) {
         AuthenticateCallbackHandler handler = borrow();
         try {

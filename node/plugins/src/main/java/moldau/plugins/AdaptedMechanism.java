@@ -23,7 +23,7 @@ final class AdaptedMechanism implements Mechanism {
     /// Null until a connection needs it, because making it may block.
     private DetachedLogin login;
 
-    /// @param open has this mechanism until it is closed
+    /// @param open the set of open mechanisms, from which this one removes itself when it is closed
     AdaptedMechanism(Plugin<?> plugin, Map<String, String> client, Set<AdaptedMechanism> open) {
         this.plugin = plugin;
         this.settings = new HashMap<>(client);
@@ -34,7 +34,7 @@ final class AdaptedMechanism implements Mechanism {
         }
         // The listener's validator is for the tokens of others. The node only reads when its own token expires.
         settings.put(SecurityKeys.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, ClientJwtValidator.class.getName());
-        // These would change how the whole process checks certificates.
+        // Security providers would change how the whole process checks certificates.
         settings.remove(SecurityKeys.SECURITY_PROVIDERS);
     }
 

@@ -51,7 +51,7 @@ import org.apache.kafka.server.quota.ClientQuotaCallback;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The plug-ins of one node, from their making to their closing.
+/// Creates, holds and closes the plug-ins of one node.
 final class AdaptedPlugins implements NodePlugins {
     private static final Logger LOG = LoggerFactory.getLogger(AdaptedPlugins.class);
     private static final long WATCH_MS = 500;
@@ -115,7 +115,7 @@ final class AdaptedPlugins implements NodePlugins {
         return find(setting.key(), name, type);
     }
 
-    /// Each key is always asked for with the same type.
+    /// Loads a plug-in class once. The cast is safe, because a setting is always looked up with the same type.
     @SuppressWarnings("unchecked")
     private <T> Plugin<T> find(String key, String name, Class<T> type) {
         return (Plugin<T>) found.computeIfAbsent(List.of(key, name), _ -> {
@@ -233,7 +233,7 @@ final class AdaptedPlugins implements NodePlugins {
         return all.stream().flatMap(Plugin::ailments).toList();
     }
 
-    /// Each on its own thread, so that one that hangs keeps neither the others nor the node from ending.
+    /// Closes each plug-in on its own thread, so that one that hangs blocks neither the others nor the shutdown.
     @Override
     public void close() {
         metrics.stop();

@@ -14,9 +14,8 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 
-/// `create.topic.policy.class.name` and `alter.config.policy.class.name`, each on its own thread.
-///
-/// @param ofTopics null without one, as the other
+/// Adapts the plug-ins of `create.topic.policy.class.name` and `alter.config.policy.class.name`. Each runs on its own
+/// thread, and is null if it is not configured.
 record AdaptedPolicies(Configured<CreateTopicPolicy> ofTopics, Configured<AlterConfigPolicy> ofConfigs)
         implements ChangePolicy {
     private static final Problem FAILED = new Problem(

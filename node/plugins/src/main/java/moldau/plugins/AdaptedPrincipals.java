@@ -37,7 +37,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
         plugin.begin("its constructor", () -> with(_ -> null));
     }
 
-    /// The plug-in's own object goes along, for its authorizer may want more of it than a name.
+    /// Keeps the plug-in's own principal object, because its authorizer may need more than the name.
     private record Built(KafkaPrincipal principal, AdaptedPrincipals by) implements Principal.Made {
         @Override
         public byte[] toBytes() {
@@ -70,7 +70,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
         return plugin.now("build", () -> {
             KafkaPrincipal built = with(builder -> builder.build(context(arrival)));
             Objects.requireNonNull(built, "the builder returned no principal");
-            // Who came by a token must not get further ones.
+            // A client that authenticated with a delegation token must not be able to create more tokens.
             if (arrival.user() != null && arrival.user().byToken()) built.tokenAuthenticated(true);
             return ours(built);
         }, null);

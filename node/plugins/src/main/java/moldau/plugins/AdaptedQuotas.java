@@ -21,21 +21,22 @@ import org.apache.kafka.server.quota.ClientQuotaEntity;
 import org.apache.kafka.server.quota.ClientQuotaEntity.ConfigEntityType;
 import org.apache.kafka.server.quota.ClientQuotaType;
 
-/// `client.quota.callback.class`. It is asked on the loops; what changes in the cluster it is told on its own thread,
-/// and only the newest state if it lags.
+/// Adapts the plug-in of `client.quota.callback.class`. Quota lookups run on the event loops. Metadata updates run on
+/// the plug-in's own thread, and skip to the newest image if it falls behind.
 final class AdaptedQuotas implements QuotaRules {
-    /// Limits that are remembered of one kind; beyond it all are asked for anew.
+    /// The most cached limits per quota type. A full cache is cleared.
     private static final int LIMITS_MAX = 50_000;
     private static final String DEFAULT_NAME = "<default>";
 
     private final Plugin<ClientQuotaCallback> plugin;
     private final ClientQuotaCallback callback;
     private final String listener;
-    /// A new map takes the place of one that is outdated, so that no answer of before can get into it.
+    /// The cached limits. Invalidation replaces the inner map, so that a lookup in progress cannot store a stale limit
+    /// in the new one.
     private final Map<QuotaKind, Map<Map<String, String>, Optional<Grant>>> limits = new ConcurrentHashMap<>();
     private final AtomicReference<ClusterImage> untold = new AtomicReference<>();
     private volatile String clusterId;
-    /// On the plug-in's thread.
+    /// The last metadata image that was passed to the plug-in. Used only on the plug-in's thread.
     private ClusterImage told = ClusterImage.EMPTY;
 
     private record Part(String name, ConfigEntityType entityType)
@@ -43,7 +44,7 @@ final class AdaptedQuotas implements QuotaRules {
 
     private record Entity(List<ConfigEntity> configEntities) implements ClientQuotaEntity {}
 
-    /// @param listener whose addresses the plug-in is told of brokers
+    /// @param listener the listener whose broker addresses the plug-in sees
     AdaptedQuotas(Configured<ClientQuotaCallback> configured, String listener) {
         this.plugin = configured.plugin();
         this.callback = configured.instance();

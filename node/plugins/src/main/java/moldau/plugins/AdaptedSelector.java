@@ -12,7 +12,7 @@ import org.apache.kafka.common.replica.PartitionView;
 import org.apache.kafka.common.replica.ReplicaSelector;
 import org.apache.kafka.common.replica.ReplicaView;
 
-/// `replica.selector.class`.
+/// Adapts the plug-in of `replica.selector.class`.
 record AdaptedSelector(Configured<ReplicaSelector> selector) implements ReplicaChooser {
     @Override
     public int choose(Request fetch, String rack, String topic, int partition, List<Candidate> candidates) {

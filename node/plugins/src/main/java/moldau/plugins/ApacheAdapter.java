@@ -4,7 +4,7 @@ import java.util.function.Function;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.plugin.NodePlugins;
 
-/// What a node makes by its name, to have the plug-ins that its settings ask for.
+/// The entry point of this module. A node instantiates it by name to create the configured plug-ins.
 public final class ApacheAdapter implements NodePlugins.Adapter {
     @Override
     public NodePlugins open(NodeSettings node, Function<String, Class<?>> classes) {

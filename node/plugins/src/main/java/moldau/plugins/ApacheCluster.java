@@ -18,7 +18,7 @@ import org.apache.kafka.common.PartitionInfo;
 final class ApacheCluster {
     private ApacheCluster() {}
 
-    /// Without an address if it has no such listener.
+    /// Converts a broker to a `Node`, which has no address if the broker lacks the listener.
     static Node node(BrokerImage broker, String listener) {
         BrokerImage.Listener at = broker.listener(listener);
         return new Node(broker.id(), at == null ? "" : at.host(), at == null ? -1 : at.port(), broker.rack());

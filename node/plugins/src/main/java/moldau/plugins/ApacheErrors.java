@@ -20,7 +20,7 @@ final class ApacheErrors {
 
     private ApacheErrors() {}
 
-    /// By the nearest of its classes that has a code of its own.
+    /// Maps an exception to the error code of its class, or of the nearest superclass that has one.
     static Problem problem(ApiException said) {
         for (Class<?> type = said.getClass(); type != ApiException.class; type = type.getSuperclass()) {
             if (CODES.containsKey(type)) return new Problem(CODES.get(type), said.getMessage());

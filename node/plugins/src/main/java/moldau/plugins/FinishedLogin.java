@@ -3,8 +3,8 @@ package moldau.plugins;
 import javax.security.sasl.SaslServer;
 import moldau.broker.plugin.PrincipalMaker;
 
-/// What a builder of principals may ask of a log-in that is over: by which mechanism, of whom, and what its
-/// handler has said.
+/// The `SaslServer` that a principal builder sees after authentication. It exposes the mechanism, the user and the
+/// negotiated properties.
 public class FinishedLogin implements SaslServer {
     private final PrincipalMaker.Arrival arrival;
 

@@ -26,20 +26,21 @@ import moldau.broker.config.SettingsRefused;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A class that the operator has brought, and the only way into its code. Whatever a call throws ends here, and is
-/// logged and counted; one that is slow is logged; one that does not return makes the node unwell, with its stack in
-/// the log. A call finds the plug-in's own class loader as its thread's.
+/// Wraps every call into an operator's plug-in class. Exceptions are caught, logged and counted. A slow call is logged.
+/// A stuck call marks the node as unhealthy, and its stack is logged. Calls run with the plug-in's class loader as the
+/// context class loader.
 final class Plugin<T> {
-    /// How long an asker waits for a call on the plug-in's own thread: less than brokers wait for the controller.
+    /// The timeout of a call on the plug-in's own thread. It is shorter than the time that brokers wait for the
+    /// controller.
     static final long PATIENCE_MS = 20_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Plugin.class);
     private static final long MILLISECOND = 1_000_000;
     private static final long SLOW_NANOS = 100 * MILLISECOND;
     private static final long STUCK_NANOS = 2_000 * MILLISECOND;
-    /// Between two lines of one kind, which could come with every request.
+    /// The shortest interval between two log messages of one kind, which every request could otherwise trigger.
     private static final long QUIET_NANOS = 10_000 * MILLISECOND;
-    /// More than the topics of one request.
+    /// The capacity of the plug-in thread's queue. It exceeds the number of topics in one request.
     private static final int WAITING_MAX = 20_000;
     private static final String METADATA_AUTHORIZER = "org.apache.kafka.metadata.authorizer.ClusterMetadataAuthorizer";
     private static final Metric CALLS = total("calls-total", "Calls to the plug-in");
@@ -57,7 +58,7 @@ final class Plugin<T> {
     private final ThreadPoolExecutor own;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
-    /// @param isTold that it is stuck; only the watch looks at it
+    /// @param isTold whether the watchdog has logged this call as stuck
     private record Call(String what, long sinceNanos, AtomicBoolean isTold) {
         boolean isStuck() {
             return System.nanoTime() - sinceNanos > STUCK_NANOS;
@@ -75,9 +76,9 @@ final class Plugin<T> {
         return Metric.total("moldau.server", "Plugins", name, help);
     }
 
-    /// Runs none of its code.
+    /// Loads a plug-in class without running any of its code.
     ///
-    /// @throws SettingsRefused if there is no such class, or it is not what the setting wants
+    /// @throws SettingsRefused if the class is missing or does not implement `wanted`
     static <T> Plugin<T> find(String setting, String name, Class<T> wanted, Function<String, Class<?>> classes) {
         String subject = setting + " names " + name + ", but ";
         Class<?> found;
@@ -104,15 +105,15 @@ final class Plugin<T> {
                 || Arrays.stream(type.getInterfaces()).anyMatch(each -> isA(each, name)));
     }
 
-    /// A new instance. Within a call.
+    /// Creates an instance. This runs the plug-in's code, so use it only inside [#call].
     T make() throws ReflectiveOperationException {
         return type.getConstructor().newInstance();
     }
 
-    /// A call without which the node cannot start.
+    /// Makes a call whose failure prevents the node from starting.
     ///
-    /// @param what is called, for people
-    /// @throws SettingsRefused if it throws
+    /// @param what the name of the call, for messages
+    /// @throws SettingsRefused if the call throws
     <A> A begin(String what, Callable<A> code) {
         return call(what, code, thrown -> {
             throw SettingsRefused.because(refusal(what, thrown));
@@ -142,9 +143,9 @@ final class Plugin<T> {
         return answer.completeOnTimeout(otherwise, PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
-    /// Runs code of ours on the plug-in's own thread.
+    /// Queues a task on the plug-in's own thread.
     ///
-    /// @return false if too much waits for that
+    /// @return false if the queue is full or the thread has stopped
     boolean soon(Runnable task) {
         try {
             own.execute(task);
@@ -180,7 +181,8 @@ final class Plugin<T> {
             failed(what, thrown);
             return failed.apply(thrown);
         } finally {
-            // An interrupt that is left on a loop would close the next file of a log that it touches.
+            // Clear an interrupt that the plug-in left behind. It would close the next log file that this event loop
+            // touches.
             if (!wasInterrupted) Thread.interrupted();
             thread.setContextClassLoader(loader);
             if (outer == null) underWay.remove(thread);
@@ -211,7 +213,7 @@ final class Plugin<T> {
         return now - told >= QUIET_NANOS && toldNanos.compareAndSet(told, now);
     }
 
-    /// Says once of each call that is stuck where it is.
+    /// Logs the stack trace of each stuck call, once per call.
     void look() {
         underWay.forEach((thread, call) -> {
             if (!call.isStuck() || call.isTold.getAndSet(true)) return;

@@ -35,8 +35,8 @@ import org.apache.kafka.server.authorizer.AclDeleteResult;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.Authorizer;
 
-/// One request that reads or changes the rules of an authorizer. It runs on the plug-in's own thread, for rules may
-/// be kept far away.
+/// Handles one DescribeAcls, CreateAcls or DeleteAcls request with an authorizer plug-in. It runs on the plug-in's own
+/// thread, because the ACLs may be in a remote store.
 record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<AuthorizableRequestContext> context) {
     private static final Problem FAILED = new Problem(
             Errors.UNKNOWN_SERVER_ERROR, "The authorizer failed or timed out. See the node's log for details.");
@@ -89,7 +89,8 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
         }, why -> DeleteAclsResponse.DEFAULT.withFilterResults(Collections.nCopies(wanted.size(), row.apply(why))));
     }
 
-    /// An exception of Kafka's is an answer; any other is a failure.
+    /// Calls the authorizer. An `ApiException` becomes the response's error code; any other exception counts as a
+    /// failure of the plug-in.
     private CompletableFuture<Response> ask(
             String what, Callable<CompletableFuture<Response>> code, Function<Problem, Response> refusal) {
         Response failed = refusal.apply(FAILED);
@@ -103,8 +104,10 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
                 .completeOnTimeout(failed, Plugin.PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
-    /// @param wanted null where the plug-in was not asked
-    /// @param results one for each of the others
+    /// Builds one response entry for each request entry.
+    ///
+    /// @param wanted the request's entries, with null for invalid ones, which the plug-in did not get
+    /// @param results one for each valid entry
     private <R, A> CompletableFuture<List<A>> rows(
             List<?> wanted, List<? extends CompletionStage<R>> results, Function<R, A> answer,
             Function<Problem, A> refusal) {
@@ -119,14 +122,14 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
                 .thenApply(_ -> rows.stream().map(CompletableFuture::join).toList());
     }
 
-    /// @param thrown by a stage of the plug-in's, and so wrapped
+    /// @param thrown the failure of the plug-in's future, which wraps the real exception
     private Problem problem(Throwable thrown) {
         if (thrown.getCause() instanceof ApiException said) return ApacheErrors.problem(said);
         plugin.failed("changing an ACL", thrown);
         return FAILED;
     }
 
-    /// @return null if it is no rule
+    /// @return null if the entry is not a valid ACL
     private static AclBinding binding(CreateAclsRequest.Creation it) {
         try {
             var binding = new AclBinding(

@@ -25,8 +25,8 @@ import org.apache.kafka.common.metrics.MetricsReporter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// `metric.reporters`: all that the node counts, as the metrics that Kafka's reporters know. It is read every few
-/// seconds on a thread of its own, so a reporter never runs on a loop, and reads values of that age.
+/// Exposes the node's metrics to the plug-ins of `metric.reporters`. A separate thread copies the values every few
+/// seconds, so reporters never run on an event loop, and see values of that age.
 final class ReportedMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedMetrics.class);
     private static final long FIRST_MS = 1_000;
@@ -38,7 +38,8 @@ final class ReportedMetrics {
             Thread.ofPlatform().name("plugins-metrics").daemon().factory());
     private final Map<MetricName, Object> values = new ConcurrentHashMap<>();
 
-    /// Passes on what the registry says, by the way into the plug-in. Making and closing it is not the registry's.
+    /// Forwards the registry's callbacks to a reporter through [Plugin]. The reporter is configured and closed
+    /// elsewhere.
     private record Relay(Plugin<MetricsReporter> plugin, MetricsReporter reporter) implements MetricsReporter {
         @Override
         public void init(List<KafkaMetric> metrics) {
@@ -104,11 +105,12 @@ final class ReportedMetrics {
         });
     }
 
-    /// The group of a metric is the type of its MBean. A spread becomes four numbers.
+    /// Converts readings to Kafka metrics. The MBean's type becomes the group, and a histogram becomes its count, sum,
+    /// p50 and p99.
     private static Map<MetricName, Object> flat(Readings readings) {
         var flat = new LinkedHashMap<MetricName, Object>();
         readings.all().forEach((metric, series) -> series.forEach((pairs, reading) -> {
-            // Those of plug-ins are in the registry already.
+            // The plug-ins' own metrics are in the registry already.
             if (metric.type().equals(OwnMetrics.GROUP)) return;
             var tags = new LinkedHashMap<String, String>();
             for (int i = 0; i < pairs.size(); i += 2) tags.put(pairs.get(i), pairs.get(i + 1));

@@ -1,3 +1,3 @@
-/// Plug-ins that are written against Apache Kafka's interfaces, as those of `moldau.broker.plugin`. A node loads this
-/// only if its settings name a folder of plug-ins. Read [ApacheAdapter] first, then [Plugin].
+/// Adapts plug-ins written against Apache Kafka's interfaces to the interfaces of `moldau.broker.plugin`. A node loads
+/// this module only if its settings name a plug-in folder. Read [ApacheAdapter] first, then [Plugin].
 package moldau.plugins;

@@ -1,8 +1,9 @@
 package moldau.replication;
 
-/// Learns how long healthy answers have taken lately, and so how long a silence must last to be suspicious.
+/// An adaptive timeout, derived from the recent response times of a healthy peer.
 ///
-/// It keeps the worst recent delay and not an average, because pauses are rare and all of them must be sat out.
+/// It tracks the worst recent delay and not an average, because pauses are rare and the timeout must outlast all of
+/// them.
 public final class UsualDelays {
     public static final long PATIENCE_MS_MIN = 1_000;
     public static final long PATIENCE_MS_MAX = 4_000;
@@ -15,7 +16,7 @@ public final class UsualDelays {
     private long worstMs;
     private long worstAtMs;
 
-    /// Notes that an answer took `delayMs`. What lasted far beyond the patience was a failure, and teaches nothing.
+    /// Records a response time. One far beyond the current timeout was a failure, and is ignored.
     public void saw(long delayMs, long nowMs) {
         if (delayMs * MARGIN <= PATIENCE_MS_MIN) return;
         long patienceMs = patienceMs(nowMs);

@@ -102,7 +102,7 @@ final class CredentialsFile implements AwsCredentialsProvider {
                 : AwsSessionCredentials.create(id, secret, token);
     }
 
-    /// The HTTP client would refuse such a value with a message that quotes it.
+    /// Rejects a value that is invalid in an HTTP header, because the HTTP client's own error would quote the secret.
     private void checkFitsHeader(String key, String value) {
         if (!value.matches("[!-~&&[^\"']]*")) {
             throw new IllegalArgumentException(path + " has quotes, spaces or characters outside ASCII in " + key);

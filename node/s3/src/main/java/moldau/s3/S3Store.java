@@ -25,7 +25,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
-/// Objects in a bucket. The client repeats what may pass by itself; what remains is a [StoreFault].
+/// An object store on an S3 bucket. Transient errors are retried, and any other becomes a [StoreFault].
 final class S3Store implements ObjectStore {
     /// The HTTP statuses with which a store, or a proxy in front of it, says to try again later.
     private static final List<Integer> BUSY = List.of(429, 500, 502, 503, 504);
@@ -116,7 +116,7 @@ final class S3Store implements ObjectStore {
                     () -> new ByteArrayInputStream(part, 0, size), size, "application/octet-stream");
         }
 
-        /// With it the store refuses what was damaged on the way.
+        /// Returns the `Content-MD5` of the part, by which the store rejects data that was corrupted in transit.
         private String digest() {
             try {
                 MessageDigest md5 = MessageDigest.getInstance("MD5");
@@ -147,7 +147,8 @@ final class S3Store implements ObjectStore {
                 call("give up", key,
                         () -> client.abortMultipartUpload(it -> it.bucket(bucket.name()).key(key).uploadId(uploadId)));
             } catch (StoreFault _) {
-                // Its parts are seen by nobody, and go by the bucket's rule for incomplete uploads.
+                // The uploaded parts stay invisible, and the bucket's lifecycle rule for incomplete uploads removes
+                // them.
             }
             uploadId = null;
         }
@@ -199,7 +200,7 @@ final class S3Store implements ObjectStore {
             try {
                 return client.deleteObject(it -> it.bucket(bucket.name()).key(key));
             } catch (NoSuchKeyException _) {
-                // Amazon says nothing of a key that is not there, other stores do.
+                // Deleting a missing key succeeds on Amazon S3, but other stores return an error.
                 return null;
             }
         });

@@ -1,2 +1,2 @@
-/// The remote tier in a bucket, by Amazon's client for S3. A node loads this module only if its settings name one.
+/// Tiered storage on S3, through the AWS SDK. A node loads this module only if its settings name a bucket.
 package moldau.s3;

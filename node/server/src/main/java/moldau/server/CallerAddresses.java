@@ -78,7 +78,8 @@ final class CallerAddresses implements Callers {
         return self == null ? null : NodePass.forConsole(self);
     }
 
-    /// Brokers know nothing of the console's own password.
+    /// False if the console has its own password, whose user the brokers do not know, or if an unfenced broker is not
+    /// Moldau.
     @Override
     public boolean areKnownToBrokers() {
         ClusterImage image = ConsolePassword.isSet(node.settings()) ? null : node.vitals().image();

@@ -18,7 +18,7 @@ final class ConsoleSignOn {
 
     private ConsoleSignOn() {}
 
-    /// Does not ask the provider yet.
+    /// Reads and validates the settings, without contacting the identity provider.
     ///
     /// @return null if the console has no single sign-on
     /// @throws EndpointRefused if it cannot work with these settings
@@ -50,7 +50,7 @@ final class ConsoleSignOn {
         }
     }
 
-    /// Spells the address as browsers name their origin.
+    /// Normalizes the console's URL to the form that browsers send in the `Origin` header.
     private static URI origin(String text) {
         if (text.isEmpty()) throw needs(URL + ", the address at which browsers reach the console");
         String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");

@@ -9,7 +9,7 @@ public final class EndpointRefused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     public enum Reason {
-        /// It would let in who should not be, or show their passwords.
+        /// The listener would admit unauthorized callers, or expose passwords.
         UNPROTECTED,
         NO_ADDRESS
     }
@@ -31,7 +31,7 @@ public final class EndpointRefused extends RuntimeException {
         return reason;
     }
 
-    /// What to write instead, by what it achieves.
+    /// Suggested replacements for the setting, keyed by their purpose.
     public Map<String, String> remedies() {
         return new LinkedHashMap<>(remedies);
     }

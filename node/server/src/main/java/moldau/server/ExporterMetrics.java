@@ -9,8 +9,8 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 
-/// Topics and brokers under the names of kafka_exporter. Its boards add up what they find, so each series is told by
-/// one node only: a partition by its leader, and all else by the broker in charge.
+/// Topic and broker metrics under the names of kafka_exporter. Its dashboards sum over all nodes, so only one node
+/// reports each series: the leader for a partition, and [ClusterImage#brokerInCharge] for the rest.
 final class ExporterMetrics {
     private static final Metric BROKERS = Metric.attribute("kafka", "", "brokers", "Active brokers in the cluster");
     private static final Metric BROKER = Metric.attribute("kafka", "broker", "info", "1 for each active broker");

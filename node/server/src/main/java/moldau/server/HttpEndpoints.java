@@ -31,9 +31,8 @@ import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a node in this process answers over HTTP: the console, the schema registry, the REST proxy, metrics and
-/// health; without the role broker only the last two. A node without all that is a whole node: what keeps it from
-/// starting is told and does no more harm.
+/// A node's HTTP listeners: the console, the schema registry, the REST proxy, metrics and health checks. A pure
+/// controller has only the last two. If a listener cannot start, that is logged and the node runs without it.
 final class HttpEndpoints implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpEndpoints.class);
 
@@ -45,13 +44,13 @@ final class HttpEndpoints implements AutoCloseable {
     private final String address;
     private final List<AutoCloseable> parts;
 
-    /// @param address of the pages; null if there are none
+    /// @param address the console's URL; null if there is no console
     private HttpEndpoints(String address, List<AutoCloseable> parts) {
         this.address = address;
         this.parts = parts;
     }
 
-    /// Refuses what would let anybody in, before the node starts.
+    /// Rejects invalid or unprotected HTTP listeners before the node starts.
     static void check(NodeSettings node) {
         Settings settings = node.settings();
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
@@ -86,8 +85,8 @@ final class HttpEndpoints implements AutoCloseable {
         return node.isBroker() && new NodeClients(node).certified() != null;
     }
 
-    /// With https, the registry's own listener authenticates. With http it asks nobody who they are, so it may let
-    /// in no more than a listener for clients does.
+    /// Validates the registry's settings. Its own listener authenticates only with https, so with http it must be no
+    /// more exposed than an unauthenticated Kafka listener.
     private static void checkRegistry(NodeSettings node) {
         try {
             NodeRegistry.foreign(node);
@@ -119,7 +118,7 @@ final class HttpEndpoints implements AutoCloseable {
                 .remedy("no console", HTTP + "=");
     }
 
-    /// Whether only this machine reaches it.
+    /// Whether the address is a loopback address.
     static boolean isHere(URI address) {
         return isHere(address.getHost());
     }
@@ -146,7 +145,7 @@ final class HttpEndpoints implements AutoCloseable {
                 .remedy("for example", key + "=http://127.0.0.1:9080");
     }
 
-    /// Begins to answer, if the settings want it. The node may still be starting.
+    /// Starts the configured HTTP listeners. The node may still be starting.
     static HttpEndpoints start(Node node, NodeConnection own, NodeWatch watch, NodeRegistry registry,
             ServiceContext services, Callers callers) {
         Settings settings = node.settings().settings();
@@ -201,7 +200,7 @@ final class HttpEndpoints implements AutoCloseable {
         return new HttpEndpoints(pages, parts);
     }
 
-    /// For callers with a password or a token, or for those without.
+    /// Returns how callers get in: with a password or token if `authenticates`, and anonymously otherwise.
     private static Logins.Access access(Node node, Callers callers, boolean authenticates, boolean isHttps) {
         var clients = new NodeClients(node.settings());
         if (authenticates) return clients.access(node, callers, isHttps, UnaryOperator.identity());
@@ -233,7 +232,8 @@ final class HttpEndpoints implements AutoCloseable {
         Function<CallerClients, Routes> apis = cluster -> RecoveryApi.answerBackups(
                 Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse, watch.memory()), cluster,
                 watch::backupStatus);
-        // Whoever is on this machine and let in by a listener without a log-in needs none here.
+        // A console on loopback needs no login if a Kafka listener needs none, unless a password or single sign-on is
+        // set.
         boolean hasPassword = ConsolePassword.isSet(node.settings());
         boolean asks = clients.open() == null || !isHere(place.host()) || hasPassword || signOn != null;
         var each = new CallerRoutes(hasPassword ? new Logins.Access(callers, ConsolePassword.entry(node), null)
@@ -258,7 +258,7 @@ final class HttpEndpoints implements AutoCloseable {
         return address.getPort() < 0 ? Console.PORT : address.getPort();
     }
 
-    /// Of the pages; null if there are none.
+    /// The console's URL; null if there is no console.
     String address() {
         return address;
     }

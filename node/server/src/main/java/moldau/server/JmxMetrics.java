@@ -22,13 +22,13 @@ import moldau.base.os.Periodic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All metrics as MBeans under the names that Apache Kafka gives them, for boards and tools that read JMX. They
-/// are made when somebody wants MBeans of this process, however that comes about, and cost nothing before.
+/// Exposes all metrics as MBeans under Apache Kafka's names. They are registered only once the process has an MBean
+/// server, and cost nothing before that.
 final class JmxMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JmxMetrics.class);
-    /// Rates are means of what was seen this often.
+    /// How often the metrics are sampled for the meters' rates.
     private static final long EVERY_MS = 5_000;
-    /// Who reads many beans one after the other sees one moment.
+    /// How long a sample is reused, so that a client that reads many MBeans in a row sees consistent values.
     private static final long FRESH_NANOS = 1_000_000_000L;
     /// Text that an [ObjectName] takes without quotes.
     private static final Pattern PLAIN = Pattern.compile("[\\w\\-%. \t]+");
@@ -38,7 +38,7 @@ final class JmxMetrics implements AutoCloseable {
     private final Periodic updates;
     private final Recent recent = new Recent();
     private final Map<ObjectName, MetricBean> beans = new HashMap<>();
-    /// Null unless the names are this node's.
+    /// Null unless this node has registered its MBeans.
     private MBeanServer server;
     private boolean hasTried;
     private long startNanos;
@@ -55,9 +55,10 @@ final class JmxMetrics implements AutoCloseable {
         hasTried = true;
         if (updates.isClosed()) return;
         if (server == null) {
-            // The JDK makes one for an agent, a remote port or a tool that looks into the process, and tells nobody.
+            // Poll for an MBean server: the JDK creates one for an agent, a remote port or an attached tool, without
+            // notification.
             List<MBeanServer> servers = MBeanServerFactory.findMBeanServer(null);
-            // The names have no room for a node's id, so of two servers in one process the second waits for its turn.
+            // MBean names have no node id, so only one node in a process can register them at a time.
             if (servers.isEmpty() || !NAMES.tryAcquire()) return;
             server = servers.getFirst();
             startNanos = System.nanoTime();

@@ -34,9 +34,9 @@ final class MetricBean implements DynamicMBean {
         PERCENTILES.put("Max", 1.0);
     }
 
-    /// What was read of one metric.
+    /// The latest reading of one metric.
     ///
-    /// @param recent of a spread what came lately; else null
+    /// @param recent the recent values of a histogram; null for other kinds
     record Part(Metric metric, Reading reading, Spread recent) {}
 
     private final JmxMetrics all;
@@ -58,7 +58,7 @@ final class MetricBean implements DynamicMBean {
         if (count >= 0) rate.seen(count, nowNanos);
     }
 
-    /// -1 for what is not counted.
+    /// Returns the count of a meter or histogram; -1 for other readings.
     private static long count(Reading reading) {
         return switch (reading) {
             case Reading.Count(long count) -> count;
@@ -85,7 +85,7 @@ final class MetricBean implements DynamicMBean {
         return found;
     }
 
-    /// @param isWhole whether a number without a fraction is told as one
+    /// @param isWhole whether a number without a fraction is reported as a `long`
     private static Object value(Reading reading, boolean isWhole) {
         return switch (reading) {
             case Reading.Value(double value) -> isWhole && value == Math.rint(value) ? (Object) (long) value : value;
@@ -95,7 +95,7 @@ final class MetricBean implements DynamicMBean {
         };
     }
 
-    /// Shares of time are meters in Apache Kafka, and are read by their rates.
+    /// Adds a gauge's attributes. Idle percentages get rate attributes too, because Apache Kafka has them as meters.
     private static void gauge(Map<String, Object> found, Part part) {
         boolean isShare = part.metric.name().endsWith("Percent");
         found.put("Value", value(part.reading, !isShare));

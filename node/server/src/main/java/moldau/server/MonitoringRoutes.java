@@ -16,7 +16,7 @@ import moldau.http.Routes;
 import moldau.http.ServiceMemory;
 import moldau.server.watch.NodeWatch;
 
-/// What those ask who watch over a node:
+/// The HTTP routes for monitoring a node:
 ///
 /// ```text
 ///   GET /metrics   everything that is counted, for Prometheus
@@ -49,7 +49,7 @@ final class MonitoringRoutes {
         this.groups = groups;
     }
 
-    /// For pages of this node only, as everything beside it.
+    /// Adds the monitoring routes to the console's listener, where web pages of other sites cannot call them.
     Routes answerOn(Routes routes) {
         return routes.get("/metrics", this::metrics).get("/health", said(vitals::ailments, "well"))
                 .get("/live", said(probes::stalledLoops, "alive"))
@@ -71,7 +71,7 @@ final class MonitoringRoutes {
                 + " or request this path at the address in moldau.metrics.listeners.");
     }
 
-    /// For everybody who reaches it, under whatever name.
+    /// Returns the routes of the metrics listener, which answer any caller under any host name.
     Routes answerAll() {
         return new Routes().open("GET", "/metrics", this::metrics)
                 .open("GET", "/health", said(vitals::ailments, "well"))
@@ -86,7 +86,7 @@ final class MonitoringRoutes {
         return hindrances.isEmpty() ? probes.backlog() : hindrances;
     }
 
-    /// Everything that is counted here and of the process.
+    /// Reads the metrics of the node and of its process.
     Readings readings() {
         Readings readings = vitals.readings();
         process.tell(readings);

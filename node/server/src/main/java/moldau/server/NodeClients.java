@@ -43,12 +43,13 @@ import moldau.wire.sasl.Jaas;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How clients in the node's own process come to its cluster: the node itself, by the listener that brokers use
-/// among themselves and as what it is there; and people who look at its pages, by one that lets them in.
+/// Builds the client settings with which code inside a node connects to its cluster. The node's own jobs use the
+/// inter-broker listener and the node's identity. HTTP callers use a client listener and their own identity.
 final class NodeClients {
     private static final Logger LOG = LoggerFactory.getLogger(NodeClients.class);
 
-    /// Those that take a password, the one that never shows it first.
+    /// The password-based SASL mechanisms in order of preference. SCRAM comes first, because it never sends the
+    /// password.
     private static final List<String> BY_PASSWORD = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN");
     private static final long READ_NANOS = 60_000_000_000L;
     private static final String KEYSTORE = "ssl.keystore.";
@@ -60,7 +61,7 @@ final class NodeClients {
         this.settings = settings;
     }
 
-    /// Where whoever reaches it is let in; null if there is no such listener.
+    /// Returns a client listener that requires no authentication; null if there is none.
     Listener open() {
         for (Listener each : clients()) if (each.protocol() == SecurityProtocol.PLAINTEXT) return each;
         for (Listener each : clients()) {
@@ -79,8 +80,8 @@ final class NodeClients {
         return null;
     }
 
-    /// Where users log in with a token; null if there is no such listener. Beside a listener that encrypts passwords,
-    /// one that takes tokens in plain text is not meant for everybody who reaches the node's pages.
+    /// Returns a listener that accepts OAUTHBEARER tokens; null if there is none. If the password listener uses TLS, a
+    /// plaintext token listener is not used, because it is not meant for everybody who reaches the console.
     Listener forTokens() {
         Listener encrypted = forTokens(SecurityProtocol.SASL_SSL);
         return encrypted != null || isEncrypted(guarded()) ? encrypted : forTokens(SecurityProtocol.SASL_PLAINTEXT);
@@ -161,12 +162,12 @@ final class NodeClients {
         return ListenerSettings.of(settings.settings(), listener.name());
     }
 
-    /// An operator may have pointed the listener at other keys since the node's file was written.
+    /// Returns the listener's current TLS settings, which a dynamic update may have changed since startup.
     private Settings tls(Listener listener, Node node) {
         return node.tlsSettings(listener.name()) instanceof Settings inUse ? inUse : of(listener);
     }
 
-    /// As this node, with its rights; null before the node is ready.
+    /// Returns client settings with this node's identity and permissions; null before the node is ready.
     Map<String, String> ofNode(Node node) {
         for (Listener each : clients()) {
             if (!each.name().equals(settings.interBrokerListener())) continue;
@@ -176,7 +177,8 @@ final class NodeClients {
             connection.put("sasl.mechanism", mechanism);
             Jaas.Entry entry = jaas(each, mechanism).required();
             if (mechanism.equals(Credentials.OAUTHBEARER) || !entry.isBuiltIn()) {
-                // These clients cannot see a plug-in's classes, and need no tokens beside the node's.
+                // Reuse the node's own login, because these clients cannot load a plug-in's classes and need no
+                // separate token.
                 return Given.attach(connection, Map.of(Given.NODE_LOGIN, node.ownLogin(each.name())));
             }
             connection.put("sasl.jaas.config", entry.text());
@@ -184,7 +186,7 @@ final class NodeClients {
                 of(each).given().forEach((key, value) -> {
                     if (key.startsWith("sasl.kerberos.") && AdminSettings.TABLE.has(key)) connection.put(key, value);
                 });
-                // Tickets are made out to the name that clients are told.
+                // Kerberos service tickets are issued for the advertised host name.
                 connection.put("bootstrap.servers", address(each, node, false));
             }
             return connection;
@@ -205,7 +207,7 @@ final class NodeClients {
     /// @return null before the node is ready and registered
     private static Map<String, String> withPass(
             Map<String, String> connection, Node node, Function<BrokerImage, String> pass) {
-        // Without an authorizer or an audit log, brokers have no use for a pass.
+        // Brokers use a [NodePass] only for authorization and for the audit log.
         boolean hasAuthorizer = !node.settings().settings().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
         if (connection == null || !hasAuthorizer && !node.audit().isOn()) return connection;
         ClusterImage image = node.vitals().image();
@@ -232,12 +234,12 @@ final class NodeClients {
         }
     }
 
-    /// As nobody in particular; null before the node is ready.
+    /// Returns client settings for an anonymous caller; null before the node is ready.
     Map<String, String> ofAnybody(Node node, String address) {
         return forCaller(to(open(), node), node, address);
     }
 
-    /// As a user, by each mechanism that the password may be meant for.
+    /// Returns a user's clients, one set for each SASL mechanism that the password may belong to.
     private List<CallerClients> ofUser(Node node, String user, String password, String address) {
         Listener listener = guarded();
         var ways = new ArrayList<CallerClients>();
@@ -256,8 +258,8 @@ final class NodeClients {
         return ways;
     }
 
-    /// The accepting end of TLS with the certificate of the listener where users log in. What is exchanged on disk
-    /// is in use within a minute.
+    /// Supplies server-side TLS engines with the certificate of the [#certified] listener. A keystore that is replaced
+    /// on disk is used within a minute.
     Supplier<SSLEngine> certificate(Node node) {
         Listener listener = certified();
         return new Supplier<>() {
@@ -281,14 +283,14 @@ final class NodeClients {
         };
     }
 
-    /// People do not come as the node.
+    /// Removes the node's private key from the settings, so that an HTTP caller cannot authenticate as the node.
     private static Map<String, String> withoutKey(Map<String, String> connection) {
         if (connection == null) return null;
         connection.keySet().removeIf(key -> key.startsWith(KEYSTORE) || key.equals("ssl.key.password"));
         return connection;
     }
 
-    /// Null before the node is ready.
+    /// Returns the address and TLS settings for connecting to a listener; null before the node is ready.
     private Map<String, String> to(Listener listener, Node node) {
         if (!node.ready().isDone()) return null;
         var connection = new HashMap<String, String>();
@@ -305,7 +307,7 @@ final class NodeClients {
         return connection;
     }
 
-    /// A listener that asks for no certificates may trust nobody; its own certificate is known all the same.
+    /// Trusts the listener's own certificate if it has no truststore, as may be the case without client authentication.
     private static void trustOwn(Map<String, String> connection) {
         if (connection.keySet().stream().anyMatch(key -> key.startsWith(TRUSTSTORE) && !key.endsWith("type"))) return;
         for (String each : List.of("type", "location", "password")) {
@@ -316,14 +318,15 @@ final class NodeClients {
         if (chain != null) connection.put(TRUSTSTORE + "certificates", chain);
     }
 
-    /// Certificates are for the name that clients are told; in plain text the socket itself will do.
+    /// Returns the advertised address for TLS, because the certificate is issued for it, and the bound address
+    /// otherwise.
     private String address(Listener listener, Node node) {
         boolean isPlain = listener.protocol() == SecurityProtocol.PLAINTEXT
                 || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
         return address(listener, node, isPlain);
     }
 
-    /// @param bySocket where it listens, not as clients are told
+    /// @param bySocket true for the bound address, false for the advertised one
     private String address(Listener listener, Node node, boolean bySocket) {
         String bound = "";
         int port = 0;

@@ -20,13 +20,13 @@ import moldau.server.audit.SchemaChanges;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 
-/// The schema registry of a node: one copy of the subjects for all who ask, read and written with the node's own
-/// rights. Nothing of it is loaded or connected before somebody asks.
+/// A node's schema registry. All callers share one copy of the subjects, which is read and written with the node's own
+/// permissions. Nothing is loaded or connected before the first use.
 final class NodeRegistry implements SchemaIds.Source {
     private final Node node;
     private final NodeConnection cluster;
     private final SchemaCache schemas;
-    /// Null until somebody asks.
+    /// Null until the first use.
     private volatile SchemaStore store;
     private LocalRegistry registry;
 
@@ -43,19 +43,22 @@ final class NodeRegistry implements SchemaIds.Source {
         return store;
     }
 
-    /// As somebody may use it who comes to the cluster so.
+    /// Returns a view of the registry with the permissions of this caller.
     synchronized Registry as(CallerClients caller) {
         if (registry == null) registry = new LocalRegistry(store(), schemas);
         return registry.as(caller::admin);
     }
 
-    /// Has the pages of this caller read records by the registry that the settings name, else by this one.
+    /// Makes the caller's clients decode records with the external registry that the settings name, or else with this
+    /// one.
     CallerClients serve(CallerClients caller) {
         return caller.withSchemaCache(schemas)
                 .withRegistry(() -> foreign(node.settings()).orElseGet(() -> as(caller)));
     }
 
-    /// @throws IllegalArgumentException if the setting is no address
+    /// Returns the external registry that the settings name, if any.
+    ///
+    /// @throws IllegalArgumentException if the setting is not a valid URL
     static Optional<Registry> foreign(NodeSettings node) {
         return node.settings().find(BrokerSettings.MOLDAU_CONSOLE_REGISTRY_URL).map(Secret::reveal)
                 .filter(url -> !url.isBlank()).map(RemoteRegistry::new);

@@ -11,7 +11,7 @@ import moldau.broker.metadata.Format;
 import moldau.replication.raft.Voter;
 import moldau.wire.record.MetadataRecord;
 
-/// The directories of a node before its first start. Only a node that is a cluster by itself formats them unasked.
+/// Formats a node's log directories before its first start. Only a single-node cluster does that automatically.
 public final class NodeStorage {
     private final NodeSettings settings;
 

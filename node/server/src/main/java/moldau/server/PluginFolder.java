@@ -72,7 +72,8 @@ final class PluginFolder implements AutoCloseable {
         plugins = adapter.open(node, this::find);
     }
 
-    /// An installation has it beside the node's jars; a program that runs a node has it among its dependencies.
+    /// Loads the plug-in adapter, from the directory beside the node's jars or from the class path of an embedding
+    /// program.
     private NodePlugins.Adapter adapter() throws IOException, ReflectiveOperationException, URISyntaxException {
         Path beside = Path.of(PluginFolder.class.getProtectionDomain().getCodeSource().getLocation().toURI())
                 .resolveSibling("adapter");
@@ -110,7 +111,7 @@ final class PluginFolder implements AutoCloseable {
         return String.join(", ", some.stream().map(PluginLoader::getName).toList());
     }
 
-    /// A jar; or a folder with the classes and files in it, and its jars.
+    /// Returns a plug-in's class path: its jar, or its folder and the jars in that folder.
     private static URL[] places(Path plugin) throws IOException {
         var places = new ArrayList<>(List.of(plugin.toUri().toURL()));
         for (Path each : Files.isDirectory(plugin) ? entries(plugin) : List.of(plugin)) {
@@ -126,7 +127,7 @@ final class PluginFolder implements AutoCloseable {
         return places.toArray(URL[]::new);
     }
 
-    /// Without the hidden ones, under which Kubernetes keeps the files of a volume a second time.
+    /// Lists a folder without hidden entries, in which Kubernetes keeps a second copy of a volume's files.
     private static List<Path> entries(Path folder) throws IOException {
         try (Stream<Path> all = Files.list(folder)) {
             return all.filter(each -> !each.getFileName().toString().startsWith(".")).sorted().toList();

@@ -5,12 +5,12 @@ import java.net.URLClassLoader;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The classes of one plug-in. It sees the JDK and its own jars, and none of the node's libraries but the one for
-/// logging: so it may bring any version of any other. Kafka's classes are the adapter's; those that we do not have,
-/// such as its insides, a plug-in may bring itself.
+/// The class loader of one plug-in. It sees the JDK, its own jars and SLF4J, but no other library of the node, so it
+/// may bring any version of those. Kafka's classes come from the adapter. A plug-in may bring the ones that we lack,
+/// such as Kafka's internals.
 final class PluginLoader extends URLClassLoader {
     private static final List<String> SHARED = List.of("org.apache.kafka.", "moldau.swap.", "org.slf4j.");
-    /// Of these insides we have a few members only, so a plug-in's own copy is the better one.
+    /// Internal Kafka classes that we implement only in part, so a plug-in's own copy takes precedence.
     private static final Pattern PARTIAL = Pattern.compile("org\\.apache\\.kafka\\.(clients\\.ClientUtils"
             + "|common\\.(utils\\.Utils|config\\.internals\\..*|security\\.(JaasContext|authenticator\\..*"
             + "|oauthbearer\\.internals\\.(un)?secured\\..*)))(\\$.*)?");

@@ -16,8 +16,8 @@ import moldau.base.metrics.Readings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The process and its virtual machine, under the names that Prometheus' exporters for Java give them; and how
-/// busy the loops are, which the system knows without anybody counting.
+/// Process and JVM metrics under the names of Prometheus's Java exporters, and the idle ratio of the event loops, which
+/// is derived from their threads' CPU time.
 final class ProcessMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessMetrics.class);
     private static final Path IO = Path.of("/proc/self/io");
@@ -66,7 +66,7 @@ final class ProcessMetrics {
         return Metric.attribute("process", "", name, help);
     }
 
-    /// What Apache Kafka has among its own metrics.
+    /// Reports the idle ratios and the disk I/O, which Apache Kafka has among its own metrics.
     void tell(Readings to) {
         double share = idle();
         to.value(IDLE_NETWORK, share);
@@ -86,7 +86,7 @@ final class ProcessMetrics {
         return Long.parseLong(line.substring(line.indexOf(' ') + 1).strip());
     }
 
-    /// Since somebody asked ten seconds ago or earlier.
+    /// Returns the fraction of time that the event loops were idle. It is recomputed at most every ten seconds.
     private synchronized double idle() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         long cpuNanos = 0;
@@ -104,7 +104,7 @@ final class ProcessMetrics {
         return idle;
     }
 
-    /// What the virtual machine tells by itself where JMX is on.
+    /// Reports the JVM's metrics for Prometheus. Over JMX, the JVM exposes them itself.
     void tellMachine(Readings to) {
         var memory = ManagementFactory.getMemoryMXBean();
         memory(to, "heap", memory.getHeapMemoryUsage());

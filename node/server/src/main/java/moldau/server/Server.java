@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class Server implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Server.class);
 
-    /// A start within this time needs no watching.
+    /// If the startup takes longer than this, the HTTP endpoints open before the node is ready.
     private static final int QUICK_START_MS = 2_000;
 
     private final OsWorld world;
@@ -83,9 +83,9 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// As [#start], of a broker and controller in one that is a cluster by itself, as `moldau` alone starts it.
+    /// As [#start], for a single-node cluster with the defaults of the plain `moldau` command.
     ///
-    /// @param changes settings that differ from those of that node
+    /// @param changes settings that override those defaults
     public static Server startDevelopment(Map<String, String> changes) {
         return switch (NodeSettings.development(changes)) {
             case NodeSettings.Read.Good(NodeSettings settings) -> start(settings);
@@ -93,10 +93,10 @@ public final class Server implements AutoCloseable {
         };
     }
 
-    /// The first half of [#start], for who must be able to close a server that still waits for its controller.
+    /// Starts a server without waiting, so that the caller can close it while it still waits for a controller. Call
+    /// [#awaitReady] next.
     ///
-    /// @param clusterId of a cluster that is made here, where the directories are empty and this node is its own
-    ///     quorum; empty for a random one
+    /// @param clusterId the id with which a single-node cluster formats empty directories; empty for a random one
     public static Server launch(NodeSettings settings, String clusterId) {
         HttpEndpoints.check(settings);
         NodeWatch.check(settings);
@@ -121,9 +121,10 @@ public final class Server implements AutoCloseable {
         return loops.isPresent() ? options.withLoops(loops.get()) : options;
     }
 
-    /// The second half: waits until clients can use it. If they never will, it is still to be closed.
+    /// Waits until clients can use the server. If this throws, the caller must still close the server.
     public Server awaitReady() {
-        // Who watches over a start that takes long must see that it lives; a quick one is not held up by HTTP.
+        // Open HTTP early during a slow startup, so that liveness probes get a response. A quick startup is not delayed
+        // by it.
         if (isSlowToStart()) openEndpoints();
         node.awaitReady();
         openEndpoints();
@@ -166,9 +167,9 @@ public final class Server implements AutoCloseable {
         return "";
     }
 
-    /// Settings by which a client comes to the cluster as this node does, with its rights. They may hold secrets.
+    /// Returns client settings with this node's identity and permissions. They may hold secrets.
     ///
-    /// @throws IllegalStateException if the node is no broker, or not ready
+    /// @throws IllegalStateException if the node is not a broker, or not ready
     public Map<String, String> clientSettings() {
         Map<String, String> settings = new NodeClients(node.settings()).ofNode(node);
         if (settings == null) throw new IllegalStateException(
@@ -176,7 +177,7 @@ public final class Server implements AutoCloseable {
         return Map.copyOf(settings);
     }
 
-    /// Where its pages are, if it has any.
+    /// The URL of the web console, if it runs.
     public synchronized Optional<String> consoleAddress() {
         return Optional.ofNullable(endpoints == null ? null : endpoints.address());
     }

@@ -2,11 +2,11 @@ package moldau.base.audit;
 
 /// A node's audit log. Its methods may be called on any thread, and never block.
 public interface Audit {
-    /// What a client is told while [#refusesChanges].
+    /// The error message for a client whose request is rejected because of [#refusesChanges].
     String REFUSAL = "The node cannot write its audit log, and moldau.audit.required forbids changes until it can."
             + " The node's log says why.";
 
-    /// Of a node without an audit log.
+    /// The no-op implementation for a node without an audit log.
     Audit OFF = new Audit() {
         @Override
         public boolean isOn() {

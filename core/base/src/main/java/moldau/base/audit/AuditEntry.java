@@ -11,10 +11,10 @@ public record AuditEntry(Actor actor, Activity activity, String operation, Resou
         READ,
         /// Records were written.
         WRITE,
-        /// Another request that is no change, and has an entry because it was refused.
+        /// Any other request that changes nothing, and is audited because it was refused.
         ACCESS,
         CREATE, UPDATE, DELETE,
-        /// Of the audit log itself.
+        /// The audit log itself was started or stopped.
         START, STOP;
 
         public boolean isChange() {

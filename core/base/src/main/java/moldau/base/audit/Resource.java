@@ -23,7 +23,7 @@ public record Resource(String type, String name, Map<String, String> details) {
         return new Resource("group", name);
     }
 
-    /// The same with one more detail.
+    /// Returns a copy with one more detail.
     public Resource with(String key, Object value) {
         return with(Map.of(key, String.valueOf(value)));
     }

@@ -17,7 +17,8 @@ public final class NetworkMethods {
 
     private NetworkMethods() {}
 
-    /// It never asks a name server. Unlike the JDK, it accepts IPv4 addresses only in their usual form with four parts.
+    /// Parses an IP address without a DNS lookup. Unlike the JDK, it accepts IPv4 addresses only in their usual form
+    /// with four parts.
     public static InetAddress ofLiteral(String text) {
         try {
             if (IPV4.matcher(text).matches()) return InetAddress.getByName(text);

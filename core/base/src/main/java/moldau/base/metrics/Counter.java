@@ -1,6 +1,6 @@
 package moldau.base.metrics;
 
-/// A number that only grows. One thread adds to it, any other may read what it was a moment ago.
+/// A monotonic counter. One thread writes it; other threads may read a slightly stale value.
 public final class Counter {
     private long count;
 

@@ -1,6 +1,6 @@
 package moldau.base.metrics;
 
-/// How long something has taken that happens too rarely for a recent window to hold it, such as an election.
+/// The durations of an event that is too rare for a sliding window, such as an election.
 public record Durations(long count, long sumMs, long maxMs) {
     public static final Durations NONE = new Durations(0, 0, 0);
 

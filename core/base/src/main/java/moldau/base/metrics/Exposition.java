@@ -22,7 +22,7 @@ public final class Exposition {
     private static final String[] QUANTILES = {"0.50", "0.75", "0.95", "0.98", "0.99", "0.999"};
     private static final String PER_SECOND = "persec";
     private static final String PERCENT = "percent";
-    /// Written without their hyphens, as the dashboards of Strimzi have them.
+    /// Metric types whose hyphens are dropped from the name, as Strimzi's dashboards expect.
     private static final Set<String> ONE_WORD = Set.of("raft-metrics", "broker-metadata-metrics");
 
     private final Recent recent;
@@ -55,7 +55,7 @@ public final class Exposition {
     private void family(Metric metric, Map<List<String>, Reading> readings) {
         String name = name(metric);
         family(metric, name, readings);
-        // The rules of Strimzi set such an ending apart.
+        // Strimzi's exporter rules put an underscore before "percent", so export that name too.
         if (metric.kind() == Metric.Kind.GAUGE && name.endsWith(PERCENT) && !name.endsWith("_" + PERCENT)) {
             family(metric, name.substring(0, name.length() - PERCENT.length()) + "_" + PERCENT, readings);
         }
@@ -120,7 +120,8 @@ public final class Exposition {
         else out.append(value);
     }
 
-    /// Only letters, digits and underscores, one at a time; a name may have colons.
+    /// Makes a valid Prometheus name or label, by replacing each run of other characters than letters and digits with
+    /// one underscore. A metric name may keep colons.
     private static String word(String text, boolean isName) {
         if (isWord(text)) return text;
         var word = new StringBuilder(text.length());
@@ -135,7 +136,7 @@ public final class Exposition {
         return word.toString();
     }
 
-    /// Nearly all are one as they come.
+    /// Whether the text is already a valid Prometheus name, as nearly all are.
     private static boolean isWord(String text) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -1,7 +1,7 @@
 package moldau.base.metrics;
 
-/// How often which values came: eight buckets for each doubling, so that a value is known to an eighth. One
-/// thread adds to it, any other may read what it was a moment ago.
+/// A histogram with eight buckets per power of two, so that a value is accurate to an eighth. One thread writes it;
+/// other threads may read slightly stale counts.
 ///
 /// ```text
 ///   0 1 2 3 4 5 6 7 | 8 9 ... 15 | 16 18 ... 30 | 32 36 ... 60 | ... | 2^46
@@ -9,7 +9,7 @@ package moldau.base.metrics;
 public final class Histogram {
     private static final int STEPS_BITS = 3;
     private static final int STEPS = 1 << STEPS_BITS;
-    /// In nanoseconds more than a day.
+    /// The largest value recorded. As nanoseconds, it is more than a day.
     private static final long VALUE_MAX = (1L << 47) - 1;
     static final int BUCKETS = bucket(VALUE_MAX) + 1;
 

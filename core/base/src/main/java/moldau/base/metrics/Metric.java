@@ -9,20 +9,20 @@ public record Metric(String domain, String type, String name, Kind kind, String 
     public enum Kind {
         /// A number at this moment.
         GAUGE,
-        /// As a gauge, but an attribute of its own of an MBean that has several.
+        /// A gauge that is exposed as one of several attributes of an MBean.
         ATTRIBUTE,
-        /// As an attribute, but it only grows.
+        /// As [#ATTRIBUTE], for a value that only grows.
         TOTAL,
-        /// How often something came, and how fast.
+        /// A count of events, and their rate.
         METER,
-        /// How values are spread.
+        /// A distribution of values.
         HISTOGRAM,
-        /// How times are spread, which are measured in nanoseconds and told in milliseconds.
+        /// A distribution of durations, measured in nanoseconds and reported in milliseconds.
         TIMES,
-        /// Both a meter and the spread of its times.
+        /// A meter together with a distribution of durations.
         TIMER;
 
-        /// What a measured value is divided by when it is told.
+        /// The divisor that converts a measured value to the reported unit.
         public double unit() {
             return this == TIMES || this == TIMER ? 1_000_000 : 1;
         }

@@ -1,10 +1,10 @@
 package moldau.base.metrics;
 
-/// How fast a count grows, worked out when somebody asks: for each second, since the start and as a mean that
-/// forgets what is older than one, five and fifteen minutes. For the side that asks.
+/// The per-second rate of a counter, as exponential moving averages over one, five and fifteen minutes. They are
+/// computed when the metric is read, not when it is counted.
 public final class Rate {
     private static final double SECOND = 1e9;
-    /// What is asked within less time sees the same rates.
+    /// The shortest interval between two updates of the rates.
     private static final double STEP_SECONDS = 5;
     private static final int[] MINUTES = {1, 5, 15};
 

@@ -1,6 +1,6 @@
 package moldau.base.metrics;
 
-/// What was read of a metric.
+/// The value of a metric at one moment.
 public sealed interface Reading {
     record Value(double value) implements Reading {}
 
@@ -11,7 +11,7 @@ public sealed interface Reading {
     /// A word, such as a state.
     record Text(String text) implements Reading {}
 
-    /// Both together, as parts of one whole.
+    /// Adds two partial readings of the same metric. Of two texts, `other` wins.
     default Reading plus(Reading other) {
         return switch (this) {
             case Value(double value) -> new Value(value + ((Value) other).value);

@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Everything that was read at one moment. What is told twice under the same tags is added up: each loop
-/// tells its part.
+/// A snapshot of all metrics. Values reported twice under the same tags are added up, so each event loop can report its
+/// own part.
 public final class Readings {
     private final Map<Metric, Map<List<String>, Reading>> all = new LinkedHashMap<>();
 
-    /// @param tags names and values by turns
+    /// @param tags alternating names and values
     public void value(Metric metric, double value, String... tags) {
         add(metric, new Reading.Value(value), tags);
     }
@@ -19,7 +19,7 @@ public final class Readings {
         value(metric, is ? 1 : 0, tags);
     }
 
-    /// As [#value]; of two words the last one counts.
+    /// As [#value], but a text that is reported again replaces the earlier one.
     public void text(Metric metric, String text, String... tags) {
         add(metric, new Reading.Text(text), tags);
     }

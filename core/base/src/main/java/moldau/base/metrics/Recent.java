@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What is recent of spreads that count from the start: the last one to two minutes, or all since the last
-/// time somebody asked if that is longer. For the side that asks, from any thread.
+/// Turns cumulative histograms into recent ones. The window is the last one to two minutes, or the time since the last
+/// read if that is longer. Readers of metrics may call it from any thread.
 public final class Recent {
     private static final long KEPT_NANOS = 60_000_000_000L;
 
@@ -15,7 +15,9 @@ public final class Recent {
 
     private final Map<Key, Kept> kept = new HashMap<>();
 
-    /// @param now all up to this moment
+    /// Returns the recent part of a histogram.
+    ///
+    /// @param now the cumulative histogram
     public synchronized Spread of(Metric metric, List<String> tags, Spread now, long nowNanos) {
         var key = new Key(metric, tags);
         Kept known = kept.get(key);

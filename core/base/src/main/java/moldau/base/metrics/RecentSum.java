@@ -1,11 +1,11 @@
 package moldau.base.metrics;
 
-/// The rate, the mean and the maximum of what was added lately: within the last five to ten seconds. Costs two
-/// additions, and nothing while nothing comes. Not for several threads.
+/// The rate, mean and maximum of the values added in the last five to ten seconds. Adding is cheap, and an idle
+/// instance costs nothing. Not thread-safe.
 public final class RecentSum {
     private static final long HALF_NANOS = 5_000_000_000L;
 
-    /// When the younger half began.
+    /// When the current five-second half of the window began.
     private long sinceNanos;
     private double sum;
     private long count;

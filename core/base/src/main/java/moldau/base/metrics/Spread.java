@@ -1,6 +1,6 @@
 package moldau.base.metrics;
 
-/// How values were spread: histograms of all loops together, or what came between two moments.
+/// An immutable snapshot of a histogram. Snapshots can be added across event loops, or subtracted to cover an interval.
 public final class Spread {
     public static final Spread NONE = new Spread(new long[0], 0);
 
@@ -29,7 +29,7 @@ public final class Spread {
         return combined(other, 1);
     }
 
-    /// What came since it was `before`.
+    /// Returns the values recorded since the snapshot `before`.
     public Spread since(Spread before) {
         return combined(before, -1);
     }
@@ -59,7 +59,7 @@ public final class Spread {
         return count == 0 ? 0 : (double) sum / count;
     }
 
-    /// The value that a share of all does not exceed, to an eighth.
+    /// Returns a quantile, accurate to an eighth of its value.
     ///
     /// @param share `0 <= share <= 1`
     /// @return 0 without values

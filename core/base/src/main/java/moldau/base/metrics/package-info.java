@@ -1,9 +1,7 @@
-/// What is counted, and how it is told.
+/// Recording and reporting of metrics.
 ///
-/// The side that works writes [Counter] and [Histogram]: plain fields of one loop, without locks or
-/// garbage. The side that asks adds up the parts of all loops in [Readings], and works out there what takes
-/// time to know: [Recent] spreads, [Rate]s. Nobody asks, nothing is worked out.
+/// The hot path writes [Counter] and [Histogram], which are plain fields of one event loop, without locks or garbage. A
+/// reader sums the parts of all loops in [Readings], and only then computes [Recent] histograms and [Rate]s.
 ///
-/// A [Metric] has the name that Apache Kafka gives it as an MBean; [Exposition] makes of it the names that
-/// Prometheus knows.
+/// A [Metric] has the name of Apache Kafka's MBean, from which [Exposition] derives the name for Prometheus.
 package moldau.base.metrics;

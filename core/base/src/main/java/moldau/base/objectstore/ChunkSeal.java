@@ -29,7 +29,7 @@ public final class ChunkSeal {
     private final SecretKey key;
     private final byte[] aad;
 
-    /// As a manifest has it.
+    /// The encrypted data key, as it is stored in a manifest.
     ///
     /// @param dataKey the id of the RSA key, a colon, and the encrypted key in Base64
     public record Wrapped(String dataKey, String aad) {
@@ -48,7 +48,7 @@ public final class ChunkSeal {
         KeyFactory rsa = KeyFactory.getInstance("RSA");
         var pair = new KeyPair(rsa.generatePublic(new X509EncodedKeySpec(der(publicPem, "PUBLIC KEY"))),
                 rsa.generatePrivate(new PKCS8EncodedKeySpec(der(privatePem, "PRIVATE KEY"))));
-        // Keys that do not belong together would be found out when the local copy is long gone.
+        // Test a round trip now. Otherwise mismatched keys would be noticed only after the local copy was deleted.
         rsa(Cipher.DECRYPT_MODE, pair.getPrivate()).doFinal(
                 rsa(Cipher.ENCRYPT_MODE, pair.getPublic()).doFinal(new byte[32]));
         return pair;

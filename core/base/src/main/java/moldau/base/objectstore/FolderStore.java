@@ -102,7 +102,7 @@ public final class FolderStore implements ObjectStore {
                 file.close();
                 disk.delete(file.path());
             } catch (DiskFault _) {
-                // It goes when its key is deleted.
+                // The unfinished file is removed later, when its key is deleted.
             }
         }
     }
@@ -133,7 +133,7 @@ public final class FolderStore implements ObjectStore {
         try {
             for (Path at = path.parent(); !at.equals(Path.ROOT); at = at.parent()) disk.delete(at);
         } catch (DiskFault _) {
-            // Only empty folders go.
+            // Only empty folders can be deleted, so the cleanup stops at the first one that has content.
         }
     }
 

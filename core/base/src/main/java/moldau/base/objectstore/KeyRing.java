@@ -41,7 +41,9 @@ public record KeyRing(String currentId, Map<String, KeyPair> pairs) {
         return signature.sign();
     }
 
-    /// @param pairId one of this ring
+    /// Verifies a signature.
+    ///
+    /// @param pairId the id of a key pair in this ring
     public boolean hasSigned(String pairId, byte[] bytes, byte[] claimed) throws GeneralSecurityException {
         Signature signature = signature();
         signature.initVerify(pairs.get(pairId).getPublic());

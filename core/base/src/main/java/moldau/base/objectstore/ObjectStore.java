@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.settings.Secret;
 
-/// Where tiered segments lie: objects by key, each written once and whole. Every method blocks, may be called on any
-/// thread, and throws [StoreFault] if the store did not do it, or may not have.
+/// The storage of tiered segments and backups: objects by key, each written once and whole. Every method blocks, may be
+/// called on any thread, and throws [StoreFault] if the operation failed or its outcome is unknown.
 public interface ObjectStore extends AutoCloseable {
-    /// Nothing of the object is seen before it is finished.
+    /// Starts an upload. The object is invisible until the upload is finished.
     Upload upload(String key);
 
     /// As [#upload(String)], for an object that others may be writing at the same time. One of them wins whole.
@@ -18,22 +18,24 @@ public interface ObjectStore extends AutoCloseable {
         return upload(key);
     }
 
-    /// @return fewer bytes than asked for only where the object ends; from position 0 of a buffer with an array
+    /// Reads a range of an object.
+    ///
+    /// @return an array-backed buffer at position 0, which is shorter than `bytes` only if the object ends earlier
     ByteBuffer read(String key, long position, int bytes);
 
-    /// Nothing happens if there is none.
+    /// Deletes the object if it exists.
     void delete(String key);
 
     /// The keys of the objects directly in `folder`, which ends with a slash.
     List<String> list(String folder);
 
-    /// The folders directly in `folder`, each from the top and with a slash at its end.
+    /// The full paths of the folders directly in `folder`, each with a trailing slash.
     ///
-    /// @param folder empty for the top
+    /// @param folder empty for the root
     List<String> folders(String folder);
 
-    /// As [#list], of the uploads that were begun and have not ended, if [#delete] removes them. A bucket has none of
-    /// that kind: its lifecycle rule for incomplete uploads removes what a killed process leaves.
+    /// Lists the unfinished uploads in `folder` that [#delete] can remove. A bucket returns none, because its lifecycle
+    /// rule for incomplete uploads removes what a killed process leaves.
     default List<String> listUnfinished(String folder) {
         return List.of();
     }
@@ -41,24 +43,24 @@ public interface ObjectStore extends AutoCloseable {
     @Override
     default void close() {}
 
-    /// An object on its way in.
+    /// An upload in progress.
     interface Upload extends AutoCloseable {
         /// Takes all that remains of `bytes`.
         void write(ByteBuffer bytes);
 
-        /// When this returns the object is durable, and replaces one of its key.
+        /// Makes the object durable, replacing any earlier object with the same key.
         void finish();
 
-        /// Gives it up, unless it is finished. Never fails.
+        /// Aborts the upload unless it is finished. Never throws.
         @Override
         void close();
     }
 
-    /// Makes the stores of S3's protocol, whose client is a module of its own.
+    /// The factory for S3-compatible stores, whose client is in a separate module.
     interface Buckets {
-        /// Asks nobody anything yet.
+        /// Creates the store without sending any request.
         ///
-        /// @throws IllegalArgumentException if there are no credentials, or the endpoint is none
+        /// @throws IllegalArgumentException if there are no credentials, or the endpoint is invalid
         ObjectStore open(Bucket bucket);
     }
 

@@ -1,6 +1,6 @@
 package moldau.base.objectstore;
 
-/// An [ObjectStore] did not do what it was asked. Never final: whoever asked tries again later.
+/// An operation of an [ObjectStore] has failed. This is always retriable.
 public final class StoreFault extends RuntimeException {
     private static final long serialVersionUID = 1;
 

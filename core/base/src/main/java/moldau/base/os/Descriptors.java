@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.OpenFiles;
 
-/// The descriptors of this process: how many it may have, and how many are held by slices. Static, as the limit is
-/// the process's however many nodes run in it.
+/// The file descriptor limit of this process, and the number of files held open by slices that are being sent. It is
+/// static, because all nodes in one process share the limit.
 final class Descriptors {
     /// What the JVM gets on macOS, which has no `/proc`.
     private static final int USUAL = 10_240;
@@ -18,12 +18,12 @@ final class Descriptors {
 
     private Descriptors() {}
 
-    /// By the soft limit, which the JVM has raised to the hard one before it ran anything of ours.
+    /// Returns the shares of the soft limit, which the JVM raises to the hard limit at startup.
     static OpenFiles allowed() {
         return ALLOWED;
     }
 
-    /// A file has its first slice.
+    /// Counts a file as held open, when its first slice is created.
     static void held() {
         HELD.incrementAndGet();
     }

@@ -43,7 +43,7 @@ final class HostAddresses {
         return failed.get(to);
     }
 
-    /// Has later attempts begin at the address after this one.
+    /// Records a failed connection attempt, so that later attempts begin at the next address.
     synchronized void failed(Endpoint to, InetAddress address) {
         failed.remove(to);
         failed.put(to, address);

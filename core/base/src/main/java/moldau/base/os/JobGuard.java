@@ -18,7 +18,7 @@ public final class JobGuard {
     private long retryAtNanos = System.nanoTime();
     private volatile boolean isClosed;
 
-    /// @param bugs hears of all that the job throws and that is not expected
+    /// @param bugs is called with every unexpected exception of the job
     public JobGuard(String name, Consumer<Throwable> bugs) {
         this.name = name;
         this.bugs = bugs;

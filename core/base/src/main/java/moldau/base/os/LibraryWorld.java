@@ -27,7 +27,7 @@ public final class LibraryWorld extends OsWorld {
         this.failure = failure;
     }
 
-    /// Lets a program hear of every client of its process that fails, as a node does for its warnings.
+    /// Registers a process-wide listener for fatal failures of clients. A node uses it for its warnings.
     public static void reportFailuresTo(Bugs program) {
         host = program;
     }
@@ -49,7 +49,7 @@ public final class LibraryWorld extends OsWorld {
         if (failure.hasStopped) listener.run();
     }
 
-    /// Takes back a listener of [#onFailure].
+    /// Removes a listener that was registered with [#onFailure].
     public void forget(Runnable listener) {
         failure.listeners.remove(listener);
     }
@@ -80,7 +80,8 @@ public final class LibraryWorld extends OsWorld {
             }
         }
 
-        /// Another part of the program may hold all memory for a while. Threads that wait are released when it is back.
+        /// After a failure, closes the connections and runs the listeners. It retries on `OutOfMemoryError`, because
+        /// another part of the program may hold all memory for a while.
         @Override
         public void loopEnded(Loop loop) {
             if (cause == null) return;

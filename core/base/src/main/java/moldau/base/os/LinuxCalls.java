@@ -11,8 +11,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import moldau.base.backport.NeedsNewerJava;
 
-/// What Linux can do with a file and the JDK cannot. Loaded when first needed: most lives do
-/// without.
+/// Linux system calls on files that the JDK does not offer. They are linked on first use, since most processes never
+/// need them.
 @NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class LinuxCalls {
     /// `O_RDONLY | O_CLOEXEC`.
@@ -36,14 +36,14 @@ final class LinuxCalls {
 
     private LinuxCalls() {}
 
-    /// It is a class of its own, so that asking does not link the functions.
+    /// A separate class, so that checking for support does not link the native functions.
     static final class Support {
         /// The foreign function API has had all methods that we use since Java 23.
         static final boolean EXISTS = System.getProperty("os.name").equals("Linux")
                 && Runtime.version().feature() >= 23;
     }
 
-    /// One call with a descriptor.
+    /// A system call on a file descriptor.
     interface Call {
         /// @param state receives errno
         /// @return 0 if it went well

@@ -25,9 +25,9 @@ import javax.security.sasl.SaslServer;
 import moldau.base.Kerberos;
 import moldau.base.fault.Malformed;
 
-/// Kerberos as the JDK has it, set up by `/etc/krb5.conf` or `-Djava.security.krb5.conf`.
+/// Kerberos through the JDK, configured by `/etc/krb5.conf` or `-Djava.security.krb5.conf`.
 ///
-/// Its login module is made here and called directly: no configuration of JAAS is asked which class to load (T31).
+/// The login module is instantiated directly, so no JAAS configuration can choose a class to load (T31).
 final class OsKerberos implements Kerberos {
     static final Kerberos KERBEROS = new OsKerberos();
 
@@ -101,14 +101,14 @@ final class OsKerberos implements Kerberos {
         throw new Malformed("Kerberos issued no ticket-granting ticket");
     }
 
-    /// What went wrong at the bottom, where the JDK says it.
+    /// Returns the message of the root cause, which is where the JDK puts the real reason.
     private static String reason(Throwable e) {
         Throwable first = e;
         while (first.getCause() != null) first = first.getCause();
         return first.getMessage() == null ? e.toString() : first.getMessage();
     }
 
-    /// @param subject keeps tickets for services, too, until they end
+    /// @param subject also caches service tickets until they expire
     private record Held(Subject subject, KerberosTicket ticket) implements Ticket {
         @Override
         public long sinceMs() {
@@ -147,7 +147,7 @@ final class OsKerberos implements Kerberos {
                     Sasl.createSaslClient(new String[] {GSSAPI}, self, service, name(host), Map.of(), null));
         }
 
-        /// Principals have names: that of an address is looked up, and a name stays what it is.
+        /// Resolves an IP address to a host name, which a service principal needs. A host name is returned unchanged.
         private static String name(String host) throws UnknownHostException {
             return InetAddress.getByName(host).getHostName();
         }
@@ -176,7 +176,7 @@ final class OsKerberos implements Kerberos {
 
         Accepting(Subject subject, String service) {
             this.subject = subject;
-            // Without a host: clients may know the node by other names than its own, and the key decides.
+            // No server name is passed, because clients may know the node by other names. Only the key has to match.
             this.server = as(subject, () -> Sasl.createSaslServer(GSSAPI, service, null, Map.of(), this::authorize));
         }
 

@@ -25,14 +25,14 @@ final class PageCache {
         }
     }
 
-    /// Blocks.
+    /// Reads the range into the page cache, and blocks until that is done.
     static void load(FileChannel file, long position, int bytes) {
         try (FileChannel nowhere = FileChannel.open(NOWHERE, StandardOpenOption.WRITE)) {
             for (long done = 0, part = 1; done < bytes && part > 0; done += part) {
                 part = file.transferTo(position + done, bytes - done, nowhere);
             }
         } catch (IOException _) {
-            // Whoever sends these bytes meets the same failure, and knows whom to tell.
+            // The code that sends these bytes will get the same error, and report it.
         }
     }
 }

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 ///   var sweeper = new Periodic(new JobGuard("sweeper", containment), () -> 5_000, this::sweep).start();
 /// ```
 public final class Periodic implements AutoCloseable {
-    /// A short round, such as one that writes a file, ends by itself in this time.
+    /// How long [#close] lets a running job finish before interrupting it. This is enough to write a file.
     private static final long GRACE_MS = 500;
-    /// A round that ignores its interruption, as on a disk that hangs, does not keep a node from stopping.
+    /// How long [#close] waits after the interrupt, so that a job on a hung disk cannot keep the node from stopping.
     private static final long INTERRUPTED_MS = 3_000;
 
     private final JobGuard guard;

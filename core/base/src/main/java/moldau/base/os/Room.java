@@ -6,8 +6,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 import moldau.base.backport.NeedsNewerJava;
 
-/// Room on the disk that a file has before it needs it (`fallocate(2)`). The file's size stays what
-/// it is, so nothing reads what was never written.
+/// Preallocates disk space for a file with `fallocate(2)`. The file's size does not change, so no reader sees unwritten
+/// bytes.
 @NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class Room {
     private static final int KEEP_SIZE = 1;
@@ -16,8 +16,7 @@ final class Room {
 
     private Room() {}
 
-    /// Sets room aside for `bytes` from the file's start. Nothing happens where the file system
-    /// cannot.
+    /// Preallocates the first `bytes` of the file. Does nothing if the file system does not support that.
     static void reserve(Path file, long bytes) throws IOException {
         if (!LinuxCalls.Support.EXISTS) return;
         int errno = LinuxCalls.with(file, LinuxCalls.WRITE, (state, fd) ->
@@ -27,7 +26,7 @@ final class Room {
         throw new IOException("fallocate: errno " + errno);
     }
 
-    /// Gives back what is behind the file's end, which is at `size`.
+    /// Frees the preallocated space beyond the file's end, which is at `size`.
     static void release(Path file, long size) throws IOException {
         if (!LinuxCalls.Support.EXISTS) return;
         int errno = LinuxCalls.with(file, LinuxCalls.WRITE, (state, fd) ->

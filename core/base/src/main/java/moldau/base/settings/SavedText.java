@@ -13,21 +13,22 @@ public final class SavedText {
 
     private SavedText() {}
 
-    /// The text, without its mark.
+    /// Decodes the text, and drops its byte-order mark.
     public static String of(byte[] bytes) {
         Charset wide = wide(bytes);
         String text = wide == null ? narrow(bytes) : new String(bytes, wide);
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }
 
-    /// The same text as UTF-8, without a mark.
+    /// Converts the text to UTF-8 without a byte-order mark.
     public static byte[] utf8(byte[] bytes) {
         return of(bytes).getBytes(StandardCharsets.UTF_8);
     }
 
-    /// Which UTF-16 it is: by its mark, or because a file of settings or JSON begins with an ASCII letter.
+    /// Detects UTF-16 and its byte order, from the byte-order mark or from the ASCII character with which a settings or
+    /// JSON file begins.
     ///
-    /// @return null if it is none
+    /// @return null if the text is not UTF-16
     private static Charset wide(byte[] bytes) {
         if (bytes.length < 2 || bytes.length % 2 != 0) return null;
         int first = bytes[0] & 0xff;

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import moldau.base.sim.Universe.Happening;
 
-/// Lets work take time in a [Universe], where else it takes none: a turn lasts as long as the real classes have just
-/// needed for it. Its loop does nothing else meanwhile, and what it brings about begins when it ends. So each loop and
-/// each job has a core of its own. Such a run cannot be repeated exactly.
+/// Makes tasks take simulated time in a [Universe], where they are otherwise instantaneous. A task lasts as long as the
+/// CPU time that it really used. Its event loop is busy meanwhile, and the events that it causes start when it ends.
+/// This models one core per loop and job. Such a run is not deterministic.
 public final class Costs {
     private final LongSupplier cpuNanos;
     private final Map<SimHost, Long> spentNanos = new IdentityHashMap<>();
-    /// What waits for each loop that is in a turn.
+    /// The queued events of each event loop that is busy with a task.
     private final Map<SimLoop, ArrayDeque<Happening>> busy = new IdentityHashMap<>();
     private final List<Happening> caused = new ArrayList<>();
     private boolean isTiming;
@@ -25,21 +25,23 @@ public final class Costs {
         this.cpuNanos = cpuNanos;
     }
 
-    /// By all loops and jobs of a host, in all its lives.
+    /// The CPU time used by all loops and jobs of a host, across restarts.
     public long spentNanos(SimHost host) {
         return spentNanos.getOrDefault(host, 0L);
     }
 
-    /// @return whether it has to wait, and is kept until [#next] gives it back
+    /// Queues the event if its loop is busy, until [#next] returns it.
+    ///
+    /// @return whether the event was queued
     boolean waits(Happening happening, SimLoop loop) {
         ArrayDeque<Happening> waiting = busy.get(loop);
         if (waiting != null) waiting.add(happening);
         return waiting != null;
     }
 
-    /// A turn of the loop has ended.
+    /// Called when the loop has finished a task.
     ///
-    /// @return what has waited longest for it; null if nothing has, and the loop is free
+    /// @return its oldest queued event; null if there is none, and the loop is now idle
     Happening next(SimLoop loop) {
         ArrayDeque<Happening> waiting = busy.get(loop);
         while (!waiting.isEmpty()) {
@@ -57,13 +59,15 @@ public final class Costs {
         beganNanos = cpuNanos.getAsLong();
     }
 
-    /// @return whether a turn brings it about, so that it is kept until that has ended
+    /// Holds the event back until the task that is being timed has ended, because that task caused it.
+    ///
+    /// @return false if no task is being timed
     boolean holds(Happening happening) {
         if (isTiming) caused.add(happening);
         return isTiming;
     }
 
-    /// @return how long it has taken
+    /// Stops timing the current task, and returns its CPU time in nanoseconds.
     long end(SimHost host) {
         long tookNanos = cpuNanos.getAsLong() - beganNanos;
         isTiming = false;

@@ -44,7 +44,7 @@ public final class KeptAnswers {
             Files.write(part, String.join(SEPARATOR, answer).getBytes(UTF_8));
             Files.move(part, folder.resolve(scenario), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException _) {
-            // Where nothing can be kept, the other implementation is asked each time.
+            // If the cache is not writable, the other implementation is run each time.
         }
     }
 }

@@ -19,8 +19,8 @@ import java.util.Base64;
 import java.util.List;
 import javax.security.auth.x500.X500Principal;
 
-/// Issues certificates (RFC 5280) with keys of elliptic curves: a cluster's own when it is made to be safe,
-/// and all that trials need, be they good, expired or for other hosts.
+/// A certificate authority that issues elliptic-curve certificates (RFC 5280). It serves the setup of a secure cluster,
+/// and tests that need valid, expired or mismatched certificates.
 ///
 /// ```text
 ///   Certificate = SEQUENCE { what is signed, algorithm, BIT STRING signature }
@@ -63,30 +63,30 @@ public final class Authority {
         }
     }
 
-    /// What stands in a certificate.
+    /// The contents of a certificate that is to be issued.
     ///
-    /// @param hosts names and addresses it is for
+    /// @param hosts its subject alternative names: host names and IP addresses
     public record Wish(String subject, List<String> hosts, Instant from, Instant until) {
-        /// One that holds today.
+        /// Describes a certificate that is valid from yesterday until tomorrow.
         public static Wish of(String subject, String... hosts) {
             Instant now = Instant.now();
             return new Wish(subject, List.of(hosts), now.minusSeconds(86_400), now.plusSeconds(86_400));
         }
 
-        /// One that ended yesterday.
+        /// Returns a copy that expires when this one becomes valid.
         public Wish expired() {
             return new Wish(subject, hosts, from.minusSeconds(864_000), from);
         }
     }
 
-    /// One that holds today.
+    /// Creates a certificate authority that is valid from yesterday until tomorrow.
     ///
     /// @param name such as `CN=Test CA`
     public Authority(String name) {
         this(Wish.of(name));
     }
 
-    /// @param own what stands in its own certificate
+    /// @param own the contents of the authority's self-signed certificate
     public Authority(Wish own) {
         this.keys = newKeys();
         this.name = new X500Principal(own.subject);
@@ -99,11 +99,11 @@ public final class Authority {
         this.certificate = certificate;
     }
 
-    /// One that was made before.
+    /// Loads an existing certificate authority.
     ///
-    /// @param pem what [#pem] gave
-    /// @param keyPem what [#keyPem] gave
-    /// @throws GeneralSecurityException if the texts are not such
+    /// @param pem the result of [#pem]
+    /// @param keyPem the result of [#keyPem]
+    /// @throws GeneralSecurityException if a text cannot be parsed
     public static Authority read(String pem, String keyPem) throws GeneralSecurityException {
         X509Certificate certificate = certificate(pem);
         return new Authority(certificate,
@@ -115,12 +115,12 @@ public final class Authority {
         return (X509Certificate) Pem.certificates(pem, "the text").getFirst();
     }
 
-    /// What others need to trust this one.
+    /// The authority's certificate as PEM, for truststores.
     public String pem() {
         return new Issued(certificate, keys).certificatePem();
     }
 
-    /// What makes others believe: to be kept secret.
+    /// The authority's private key as PEM. It must be kept secret.
     public String keyPem() {
         return new Issued(certificate, keys).keyPem();
     }
@@ -134,12 +134,12 @@ public final class Authority {
         return new Issued(sign(wish, own.getPublic(), false), own);
     }
 
-    /// A certificate, as PEM, for somebody who keeps the key.
+    /// Issues a certificate, as PEM, for a public key whose private key stays with its owner.
     public String issue(Wish wish, PublicKey key) {
         return pem(sign(wish, key, false));
     }
 
-    /// Of the kind that all have here.
+    /// Generates a 256-bit elliptic-curve key pair.
     public static KeyPair newKeys() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -172,13 +172,13 @@ public final class Authority {
         }
     }
 
-    /// No two certificates of an authority have the same, though nobody counts them: keys differ, or else times do.
+    /// Derives a unique serial number without a counter, by hashing: two certificates differ in their keys or validity.
     private static byte[] serial(Wish wish, PublicKey subject) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(wish.toString().getBytes(StandardCharsets.UTF_8));
             byte[] serial = Arrays.copyOf(digest.digest(subject.getEncoded()), SERIAL_BYTES);
-            // Positive, and without zeros before it.
+            // The serial number must be positive and have no leading zero byte.
             serial[0] = (byte) (serial[0] & 0x3f | 0x40);
             return serial;
         } catch (GeneralSecurityException e) {
@@ -229,7 +229,7 @@ public final class Authority {
     private static byte[] of(int tag, byte[]... parts) {
         byte[] content = join(parts);
         int length = content.length;
-        // The shortest form is the only one: readers sign it anew.
+        // DER allows only the shortest encoding of a length, and verifiers re-encode before they check the signature.
         byte[] head = length < 128 ? bytes(tag, length)
                 : length < 256 ? bytes(tag, 0x81, length) : bytes(tag, 0x82, length >> 8, length);
         return join(head, content);

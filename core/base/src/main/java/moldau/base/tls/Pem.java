@@ -40,9 +40,9 @@ final class Pem {
         return parts;
     }
 
-    /// All certificates in the text, in their order.
+    /// Parses all certificates in the text, in order.
     ///
-    /// @param where the text is from, for complaints
+    /// @param where the source of the text, for error messages
     static List<Certificate> certificates(String text, String where) throws GeneralSecurityException {
         var factory = CertificateFactory.getInstance("X.509");
         var found = new ArrayList<Certificate>();
@@ -87,7 +87,7 @@ final class Pem {
             try {
                 return KeyFactory.getInstance(type).generatePrivate(spec);
             } catch (InvalidKeySpecException e) {
-                // Of another type, then.
+                // The key is not of this type, so try the next.
             }
         }
         throw new GeneralSecurityException("the key in " + where + " has none of the supported types " + KEY_TYPES);
@@ -97,7 +97,7 @@ final class Pem {
             throws GeneralSecurityException {
         try {
             var info = new EncryptedPrivateKeyInfo(bytes);
-            // What PBES2 is made of is said by the parameters only.
+            // For PBES2, only the parameters name the actual algorithm.
             String algorithm = info.getAlgParameters() == null ? info.getAlgName()
                     : info.getAlgParameters().toString();
             var key = SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password));

@@ -3,8 +3,8 @@ package moldau.base.tls;
 import java.nio.ByteBuffer;
 import moldau.base.Buffers;
 
-/// One buffer that is there only while it holds something, so that a silent connection costs none.
-/// Bytes are between 0 and the position.
+/// A buffer that is allocated only while it holds data, so that an idle connection needs none. The data is between 0
+/// and the position.
 final class Pool {
     private Buffers buffers;
     private Buffers.Lease lease;
@@ -40,7 +40,7 @@ final class Pool {
         if (bytes != null && bytes.position() == 0) drop();
     }
 
-    /// Nothing will be read for a while. A buffer on the heap, which is in no budget, shrinks to what is in it.
+    /// Called when reading pauses. Shrinks a heap buffer to its contents, because no memory budget covers it.
     void trim() {
         if (lease != null || bytes == null || isTrimmed) return;
         bytes = ByteBuffer.allocate(bytes.position()).put(bytes.flip());

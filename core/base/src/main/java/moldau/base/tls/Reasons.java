@@ -4,8 +4,7 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 
-/// Why a handshake failed, in words for those who can mend it: an engine wraps what it found in what it
-/// was doing, and says little of either.
+/// Explains a failed TLS handshake to the operator. The exceptions of `SSLEngine` are nested and terse.
 final class Reasons {
     private Reasons() {}
 
@@ -23,7 +22,7 @@ final class Reasons {
         };
     }
 
-    /// What the other end says of us.
+    /// Explains a fatal TLS alert from the peer. Any other message is returned unchanged.
     private static String alert(String said) {
         int begin = said.indexOf("Received fatal alert: ");
         if (begin < 0) return said;

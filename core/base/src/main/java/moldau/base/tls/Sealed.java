@@ -7,34 +7,34 @@ import javax.net.ssl.SSLException;
 import moldau.base.Buffers;
 import moldau.base.Network.Connection;
 
-/// Records that are made one by one and leave many at a time: a system call for each would cost more
-/// than its encryption.
+/// Encrypts outgoing TLS records one by one, and sends them in batches. A system call per record would cost more than
+/// its encryption.
 final class Sealed {
-    /// The largest record, header and padding included, of those who keep to the standard.
+    /// The size of the largest standard TLS record, including header and padding.
     static final int RECORD_BYTES = 17 * 1024;
     static final int PLAIN_BYTES = 16 * 1024;
-    /// What a record is larger than what is in it, with any cipher.
+    /// The most bytes that any cipher adds to the plaintext of a TLS record.
     private static final int OVERHEAD_BYTES_MAX = 512;
 
     private final SSLEngine engine;
     private final Connection below;
-    /// Each record is made here. On the heap: into other memory the JDK encrypts by way of small arrays,
-    /// for 0.32 s/GB instead of 0.11.
+    /// The scratch buffer into which each TLS record is encrypted. It is on the heap, because the JDK encrypts into
+    /// direct memory through small arrays, which costs 0.32 s/GB instead of 0.11.
     private final ByteBuffer record;
     private Buffers.Lease lease;
     private ByteBuffer leaving;
 
-    /// @param record of at least [#RECORD_BYTES], used by others between the calls
+    /// @param record a scratch buffer of at least [#RECORD_BYTES], shared with other connections between calls
     Sealed(SSLEngine engine, Connection below, ByteBuffer record) {
         this.engine = engine;
         this.below = below;
         this.record = record;
     }
 
-    /// Makes one record, of the next bytes or of what the engine has to say itself.
+    /// Produces one TLS record, from the next bytes or from a protocol message of the engine itself.
     ///
     /// @param isPreferred whether it may take any pooled buffer, and not only one that requests can spare
-    /// @return its size
+    /// @return the record's size
     int add(ByteBuffer bytes, boolean isPreferred) throws SSLException {
         SSLEngineResult result = engine.wrap(bytes, record.clear());
         boolean isStuck = result.bytesProduced() == 0 && bytes.hasRemaining();
@@ -53,11 +53,11 @@ final class Sealed {
     private void begin(int size, boolean isPreferred) {
         Buffers buffers = below.loop().buffers();
         lease = isPreferred ? buffers.acquire(Math.max(1, size)) : buffers.acquirePart(Math.max(1, size));
-        // Where the budget is used up, what was promised must still leave.
+        // Fall back to the heap if the pool is exhausted, because the encrypted record must still be sent.
         leaving = lease == null ? ByteBuffer.allocate(size) : lease.bytes();
     }
 
-    /// Hands all that was made to the connection below.
+    /// Passes all pending TLS records to the underlying connection.
     void send() {
         if (leaving == null) return;
         leaving.flip();

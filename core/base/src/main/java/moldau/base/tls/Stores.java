@@ -64,7 +64,7 @@ final class Stores {
         return new Keys(store, NO_PASSWORD);
     }
 
-    /// Whom we trust; empty for those the JDK trusts.
+    /// Loads the truststore. Empty means that the JDK's default applies.
     Optional<KeyStore> trusted() throws GeneralSecurityException {
         Optional<String> location = settings.find(SecuritySettings.SSL_TRUSTSTORE_LOCATION);
         Optional<Secret> inline = settings.find(SecuritySettings.SSL_TRUSTSTORE_CERTIFICATES);

@@ -3,11 +3,11 @@ package moldau.base.tls;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
 
-/// Makes the engine of each new connection. Asked on any loop.
+/// Creates the `SSLEngine` of each new connection. Called on any event loop.
 public interface TlsEngines {
-    /// For who came to us.
+    /// Returns a server-mode engine for an incoming connection.
     SSLEngine accepting(Endpoint peer);
 
-    /// For whom we go to: `to` is the name that their certificate is checked for.
+    /// Returns a client-mode engine for an outgoing connection. The server's certificate is verified against `to`.
     SSLEngine connecting(Endpoint to);
 }

@@ -22,21 +22,21 @@ import moldau.base.fault.DiskFault;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 
-/// Who we are towards others and whom we trust, as settings have it. Immutable: new keys are a new
-/// identity.
+/// The keystore, truststore and TLS options that the settings describe. It is immutable, so reloading the keys creates
+/// a new instance.
 public final class TlsIdentity implements TlsEngines {
     private final SSLContext context;
     private final ClientCertificate asked;
     private final String[] protocols;
-    /// Empty for the usual ones.
+    /// The enabled cipher suites; empty for the JDK's defaults.
     private final String[] suites;
     private final String nameCheck;
-    /// When the first certificate of our own chain ends; null without a key.
+    /// The earliest expiry in our own certificate chain; null without a keystore.
     private final Instant ends;
     /// Null without a keystore.
     private final Stores.Keys keys;
 
-    /// Whether clients show certificates of their own.
+    /// Whether clients must present a certificate, as in `ssl.client.auth`.
     public enum ClientCertificate { NONE, REQUESTED, REQUIRED }
 
     private TlsIdentity(Settings settings, SSLContext context, ClientCertificate asked, Stores.Keys keys)
@@ -54,7 +54,7 @@ public final class TlsIdentity implements TlsEngines {
     /// Reads keys and certificates. Blocks.
     ///
     /// @param files gives the bytes of a file
-    /// @throws IllegalArgumentException with the cause, if they are none; no secret is in the message
+    /// @throws IllegalArgumentException if they cannot be loaded; the message has the cause, but no secret
     public static TlsIdentity read(
             Settings settings, Function<String, byte[]> files, ClientCertificate asked) {
         try {
@@ -92,7 +92,7 @@ public final class TlsIdentity implements TlsEngines {
         return ends != null && ends.isBefore(Instant.MAX);
     }
 
-    /// A chain is believed until the first of its certificates ends.
+    /// Returns the earliest expiry among the certificates, because one expired certificate invalidates its chain.
     private static Instant ends(KeyStore store) throws GeneralSecurityException {
         Instant first = Instant.MAX;
         for (String alias : Collections.list(store.aliases())) {
@@ -125,7 +125,7 @@ public final class TlsIdentity implements TlsEngines {
         return factory.getTrustManagers();
     }
 
-    /// Versions and suites nobody knows are found now and not by the first client.
+    /// Fails now for unknown TLS versions or cipher suites, instead of when the first client connects.
     private TlsIdentity checked() {
         configured(context.createSSLEngine(), "");
         return this;
@@ -136,12 +136,12 @@ public final class TlsIdentity implements TlsEngines {
         return context.getSocketFactory();
     }
 
-    /// Whether there is a key of our own: nobody can listen without.
+    /// Whether a keystore is configured, which a TLS listener requires.
     public boolean hasKey() {
         return ends != null;
     }
 
-    /// When others will stop to believe us; empty without a key.
+    /// When our certificate chain expires; empty without a keystore.
     public Optional<Instant> ends() {
         return Optional.ofNullable(ends);
     }
@@ -150,7 +150,7 @@ public final class TlsIdentity implements TlsEngines {
     public SSLEngine accepting(Endpoint peer) {
         SSLEngine engine = configured(context.createSSLEngine(peer.host(), peer.port()), "");
         engine.setUseClientMode(false);
-        // Either call takes back the other.
+        // These two setters override each other, so at most one is called.
         if (asked == ClientCertificate.REQUIRED) engine.setNeedClientAuth(true);
         if (asked == ClientCertificate.REQUESTED) engine.setWantClientAuth(true);
         return engine;

@@ -10,8 +10,8 @@ import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Work;
 
-/// Another network, encrypted. A connection is told of when its handshake is done; one that fails is
-/// never accepted, and a refused one of ours is closed with [Connection.Reason#UNSAFE].
+/// Wraps another network in TLS. A connection is announced only after its handshake. If that fails, an incoming
+/// connection is never accepted, and an outgoing one is closed with [Connection.Reason#UNSAFE].
 public final class TlsNetwork implements Network {
     private final Network plain;
     private final Clock clock;
@@ -20,7 +20,7 @@ public final class TlsNetwork implements Network {
     private final Failed failed;
     private final Map<Loop, ByteBuffer> records = new ConcurrentHashMap<>();
 
-    /// Hears of who came and could not agree with us. On the connection's loop.
+    /// The callback for failed handshakes of incoming connections. It runs on the connection's event loop.
     public interface Failed {
         void handshakeFailed(Endpoint peer, String why);
 
@@ -32,7 +32,7 @@ public final class TlsNetwork implements Network {
         }
     }
 
-    /// @param work for the arithmetic of handshakes
+    /// @param work runs the CPU-heavy steps of handshakes
     public TlsNetwork(Network plain, Clock clock, Work work, TlsEngines engines, Failed failed) {
         this.plain = plain;
         this.clock = clock;
@@ -53,7 +53,7 @@ public final class TlsNetwork implements Network {
         return work;
     }
 
-    /// Where connections of a loop make their records, one after the other.
+    /// Returns the scratch buffer for TLS records that all connections of an event loop share.
     ByteBuffer record(Loop loop) {
         return records.computeIfAbsent(loop, _ -> ByteBuffer.allocate(Sealed.RECORD_BYTES));
     }
@@ -103,7 +103,7 @@ public final class TlsNetwork implements Network {
         });
     }
 
-    /// Who came in and is not let further before the handshake is done.
+    /// An incoming connection, which is passed to the listener only after its handshake has succeeded.
     private final class Guest implements TlsConnection.Above {
         private final Accept accept;
         private final Endpoint peer;

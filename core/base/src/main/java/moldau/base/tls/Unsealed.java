@@ -19,8 +19,7 @@ final class Unsealed {
         return bytes == 0;
     }
 
-    /// @param item a [ByteBuffer], [Buffers.Lease] or [Disk.Slice]; those on loan are released when
-    ///     they were taken
+    /// @param item a [ByteBuffer], [Buffers.Lease] or [Disk.Slice]; a lease or slice is released once it is consumed
     void add(Object item) {
         items.add(item);
         bytes += left(item);
@@ -35,7 +34,7 @@ final class Unsealed {
             ByteBuffer place = into.slice(into.position(), part);
             if (head instanceof Disk.Slice slice) {
                 slice.file().read(slice.position() + sliceTaken, place);
-                // Cut meanwhile: the answer was promised longer, so the connection cannot go on.
+                // The file was truncated after the response's size was announced, so the connection must close.
                 if (place.hasRemaining()) throw new Cut();
                 sliceTaken += part;
             } else {
@@ -58,7 +57,7 @@ final class Unsealed {
         }
     }
 
-    /// An empty one goes only after those before it, which may be slices of it.
+    /// Releases consumed items in order. Even an empty item waits for those before it, which may be slices of it.
     private void releaseTaken() {
         while (!items.isEmpty() && left(items.peek()) == 0) {
             release(items.remove());

@@ -1,7 +1,6 @@
-/// TLS between a [moldau.base.Network] and whoever uses one: [TlsNetwork] wraps the connections of
-/// another network, so the same handshakes run over sockets and in the simulator. [TlsIdentity] is
-/// what settings say of keys, trusted certificates and versions.
+/// TLS on top of a [moldau.base.Network]. [TlsNetwork] wraps the connections of another network, so the same handshakes
+/// run over sockets and in the simulator. [TlsIdentity] holds the configured keys, trusted certificates and protocol
+/// versions.
 ///
-/// Bytes are copied twice more than in plain text, and ranges of files are read before they are
-/// sealed: the price of encryption, paid by these connections only.
+/// TLS connections copy bytes twice more than plaintext ones, and must read file ranges to encrypt them.
 package moldau.base.tls;

@@ -82,7 +82,7 @@ final class ClassBackport {
         return false;
     }
 
-    /// A class lists the nested classes that it uses together with their outer classes, and a stand-in has another.
+    /// Drops the `InnerClasses` entries of replaced types, because they name an outer class that the stand-in lacks.
     private static byte[] withoutReplacedInnerClasses(ClassModel model) {
         return ClassFile.of().transformClass(model, (type, element) -> type.with(switch (element) {
             case InnerClassesAttribute inner -> InnerClassesAttribute.of(inner.classes().stream()

@@ -10,8 +10,8 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.StackMapTableAttribute;
 import java.util.function.Predicate;
 
-/// Changes of code that leave the types on the stack and in the variables as they are. The methods keep their stack
-/// map frames: to work those out anew takes all classes that they speak of, and some are not renamed yet.
+/// Bytecode transformations that keep the types on the stack and in local variables. Methods keep their stack map
+/// frames, because recomputing them would load every class they mention, and some are not renamed yet.
 public final class CodeChanges {
     private CodeChanges() {}
 

@@ -27,7 +27,7 @@ public final class ConstantTexts {
             out.writeByte(tag);
             if (tag == PoolEntry.TAG_UTF8) out.writeUTF(change.apply(in.readUTF()));
             else out.write(in.readNBytes(size(tag)));
-            // These two take up two numbers.
+            // A long or a double takes two slots of the constant pool.
             if (tag == PoolEntry.TAG_LONG || tag == PoolEntry.TAG_DOUBLE) number++;
         }
         in.transferTo(out);

@@ -1,12 +1,12 @@
 package moldau.wire.acl;
 
-/// What one may want to do to a resource.
+/// The operation that an ACL allows or denies.
 public enum AclOperation {
-    /// Of a version that we do not know.
+    /// A code that this version does not know.
     UNKNOWN(0),
-    /// In filters.
+    /// In a filter, matches any operation.
     ANY(1),
-    /// Every one below.
+    /// Covers all of the operations below.
     ALL(2),
     READ(3),
     WRITE(4),
@@ -14,7 +14,7 @@ public enum AclOperation {
     DELETE(6),
     ALTER(7),
     DESCRIBE(8),
-    /// What only brokers and controllers ask of each other.
+    /// Requests between brokers and controllers.
     CLUSTER_ACTION(9),
     DESCRIBE_CONFIGS(10),
     ALTER_CONFIGS(11),

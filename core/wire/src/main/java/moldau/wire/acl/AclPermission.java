@@ -1,10 +1,10 @@
 package moldau.wire.acl;
 
-/// What a rule says.
+/// Whether an ACL allows or denies.
 public enum AclPermission {
-    /// Of a version that we do not know.
+    /// A code that this version does not know.
     UNKNOWN(0),
-    /// In filters.
+    /// In a filter, matches any permission.
     ANY(1),
     DENY(2),
     ALLOW(3);

@@ -1,16 +1,16 @@
 package moldau.wire.acl;
 
-/// How the name of a rule is meant.
+/// How an ACL's resource name is matched.
 public enum PatternType {
-    /// Of a version that we do not know.
+    /// A code that this version does not know.
     UNKNOWN(0),
-    /// In filters: however it is meant.
+    /// In a filter, matches any pattern type.
     ANY(1),
-    /// In filters: whatever concerns the resource of that name.
+    /// In a filter, matches every ACL that applies to the named resource.
     MATCH(2),
-    /// That name, or every one if it is `*`.
+    /// Matches exactly this name, or every name if it is `*`.
     LITERAL(3),
-    /// Every name that begins so.
+    /// Matches every name with this prefix.
     PREFIXED(4);
 
     private final byte code;

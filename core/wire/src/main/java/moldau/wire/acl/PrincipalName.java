@@ -19,7 +19,7 @@ public record PrincipalName(String type, String name) {
         return colon < 1 ? null : new PrincipalName(text.substring(0, colon), text.substring(colon + 1));
     }
 
-    /// Reads what a person has typed, where a name alone is a user's.
+    /// Parses user input, in which a name without a type means `User:name`.
     public static PrincipalName typed(String text) {
         return parse(text) instanceof PrincipalName whole ? whole : new PrincipalName(USER, text);
     }

@@ -1,14 +1,14 @@
 package moldau.wire.acl;
 
-/// What there is to do something to.
+/// The type of resource that an ACL applies to.
 public enum ResourceType {
-    /// Of a version that we do not know.
+    /// A code that this version does not know.
     UNKNOWN(0),
-    /// In filters.
+    /// In a filter, matches any resource type.
     ANY(1),
     TOPIC(2),
     GROUP(3),
-    /// There is one, and its name is [#CLUSTER_NAME].
+    /// The cluster itself, whose resource name is always [#CLUSTER_NAME].
     CLUSTER(4),
     TRANSACTIONAL_ID(5),
     DELEGATION_TOKEN(6),

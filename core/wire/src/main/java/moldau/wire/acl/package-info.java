@@ -1,2 +1,2 @@
-/// The words of access rules (KIP-11, KIP-290), as requests and records number them.
+/// The enums of ACLs (KIP-11, KIP-290), with the codes that requests and metadata records use.
 package moldau.wire.acl;

@@ -3,24 +3,25 @@ package moldau.wire.batch;
 import java.nio.ByteBuffer;
 import moldau.wire.Errors;
 
-/// Ours, for the topic of the schema registry alone: a batch that is appended only where its writer expects it.
+/// A Moldau extension for the schema registry's topic: a batch that is appended only at the offset that its writer
+/// expects.
 ///
-/// Producers send 0 as the base offset. Such a batch has there one more than the offset at which the log must end. A
-/// broker that does not know this refuses it, as it does every base offset but 0, and so never takes it unchecked.
+/// Producers normally send a base offset of 0. This batch carries the expected log end offset plus one instead. A
+/// broker without the extension rejects any base offset but 0, and so never appends the batch unchecked.
 public final class ConditionalBatch {
     public static final String TOPIC = "_schemas";
-    /// The answer if the log ends elsewhere.
+    /// The error code if the log end offset is not the expected one.
     public static final short NOT_THERE = Errors.OFFSET_OUT_OF_RANGE;
     public static final long ANYWHERE = -1;
 
     private ConditionalBatch() {}
 
-    /// The base offset lies outside of the checksum.
+    /// Stores the expected offset in the batch. The CRC stays valid, because it does not cover the base offset.
     public static void expect(ByteBuffer batch, long offset) {
         batch.putLong(batch.position(), offset + 1);
     }
 
-    /// Makes an ordinary batch of it.
+    /// Resets the base offset to 0, which turns a conditional batch into an ordinary one.
     ///
     /// @return the offset that it expected, or [#ANYWHERE]
     public static long take(ByteBuffer batch) {

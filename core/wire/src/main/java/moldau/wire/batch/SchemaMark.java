@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
-/// How a key or a value names its schema: it begins with a zero and the id in four bytes. Apicurio's serializers may
-/// take eight, or a header instead. Confluent's may write a header that has a one and the schema's GUID.
+/// How a key or value identifies its schema. Usually it begins with a zero byte and a four-byte id. Apicurio's
+/// serializers may use an eight-byte id, or a header. Confluent's may write a header with the byte 1 and the schema's
+/// GUID.
 public enum SchemaMark {
     KEY("key"), VALUE("value");
 
@@ -24,13 +25,15 @@ public enum SchemaMark {
         this.headerNames = List.of("apicurio." + word + ".globalId", "apicurio." + word + ".contentId");
     }
 
-    /// Under which serializers register it unless they are told otherwise.
+    /// The subject under which serializers register the schema by default.
     public String subject(String topic) {
         return topic + "-" + word;
     }
 
-    /// @param bytes are moved behind the id
-    /// @return [#NONE] if they name no schema
+    /// Reads the schema id from a header or the payload.
+    ///
+    /// @param bytes the payload, whose position advances past an id in it
+    /// @return [#NONE] if there is no id
     public int read(ByteBuffer bytes, List<Header> headers) {
         for (Header each : headers) {
             ByteBuffer value = each.value();

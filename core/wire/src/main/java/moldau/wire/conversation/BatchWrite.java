@@ -17,10 +17,10 @@ public record BatchWrite(String topic, Uuid topicId, int partition, ByteBuffer b
         return new ProduceRequest(null, ALL_REPLICAS, timeoutMs, List.of(data));
     }
 
-    /// What the leader says of the batch.
+    /// Extracts the partition's result from the Produce response.
     ///
     /// @param response null if the leader did not answer
-    /// @return null if it says nothing; the batch may have been written all the same
+    /// @return null if there is no result; the batch may still have been written
     public static ProduceResponse.Partition result(Response response) {
         return !(response instanceof ProduceResponse produced) ? null : produced.responses().stream()
                 .flatMap(each -> each.partitionResponses().stream()).findFirst().orElse(null);

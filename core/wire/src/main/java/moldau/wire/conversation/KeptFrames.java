@@ -5,18 +5,18 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 
-/// Cuts a stream of bytes into frames that their taker keeps: each is copied once, to an array of its own.
-/// [FrameReader] is for frames that are borrowed.
+/// Splits a byte stream into frames that the receiver may keep, by copying each once into its own array. [FrameReader]
+/// only lends its frames.
 ///
-/// An array grows with the bytes that came. A size that is announced is believed up to twice the largest frame that
-/// came whole, so a peer that announces 1 GB and falls silent costs little.
+/// An array grows as bytes arrive. The size prefix is trusted only up to twice the largest complete frame so far, so a
+/// peer that announces 1 GB and sends nothing costs little.
 final class KeptFrames {
     private final int frameBytesMax;
     private final IntFunction<byte[]> arrays;
     private final IntPredicate admits;
     private final Consumer<ByteBuffer> taker;
     private long believedBytes = FrameReader.FIRST_BYTES;
-    /// Of the frame that is coming, and how many bytes of that number have come.
+    /// The size prefix of the current frame, and how many bytes of that prefix have arrived.
     private int size;
     private int sizeBytes;
     /// Null until the size is known.
@@ -24,8 +24,8 @@ final class KeptFrames {
     private int filled;
     private boolean isRefused;
 
-    /// @param arrays gives one of at least so many bytes
-    /// @param admits is told the size of each frame; once it has refused one, all further bytes are dropped
+    /// @param arrays supplies an array of at least the given length
+    /// @param admits tests the size of each frame; once it has refused one, all further bytes are dropped
     KeptFrames(int frameBytesMax, IntFunction<byte[]> arrays, IntPredicate admits, Consumer<ByteBuffer> taker) {
         this.admits = admits;
         this.frameBytesMax = frameBytesMax;

@@ -3,23 +3,24 @@ package moldau.wire.conversation;
 import moldau.base.Endpoint;
 import moldau.wire.message.ApiVersionsResponse;
 
-/// How a program behaves towards the nodes it asks. One is shared by all its links, on any loop.
+/// The timeouts, limits and callbacks of a client's connections. All its connections share one instance, on any event
+/// loop.
 public interface Manner {
-    /// How long a connection may take to come up after so many failures in a row.
+    /// The connection setup timeout after this many consecutive failures.
     long setupNanos(int failures);
 
-    /// How long a node is left alone after so many failures in a row, at least 1.
+    /// The reconnect backoff after this many consecutive failures, of which there is at least one.
     long pauseNanos(int failures);
 
-    /// A connection that nothing was asked on for so long is made anew, as the node may be about to close it.
+    /// A connection that has been idle this long is replaced, because the node may be about to close it.
     default long idleNanos() {
         return Long.MAX_VALUE;
     }
 
-    /// A larger answer is malformed.
+    /// The largest response that is accepted. A larger one counts as malformed.
     int answerBytesMax();
 
-    /// Once a node has sent an answer of some size up to this one, the next such answer gets its whole buffer at once.
+    /// Up to this size, a response gets its whole buffer at once if the node has sent one as large before.
     default int trustedAnswerBytes() {
         return FrameReader.TRUSTED_BYTES_MAX;
     }
@@ -29,10 +30,10 @@ public interface Manner {
         return Integer.MAX_VALUE;
     }
 
-    /// Whether answers are used after they were handed over. Byte buffers in them are borrowed otherwise.
+    /// Whether responses are used after their callback returns. If not, their byte buffers are only borrowed.
     boolean keepsAnswers();
 
-    /// An array of at least so many bytes, for an answer that is kept.
+    /// Supplies an array of at least this length, for a response that is kept.
     default byte[] array(int bytes) {
         return new byte[bytes];
     }
@@ -43,26 +44,26 @@ public interface Manner {
         return false;
     }
 
-    /// The pass that a client inside a node presents to brokers; null for every other program.
+    /// The token by which a client that runs inside a node identifies itself to brokers; null for other clients.
     default String nodePass() {
         return null;
     }
 
-    /// What a node says of itself and of the cluster when a connection begins.
+    /// Called with the ApiVersions response at the start of each connection.
     default void greeted(ApiVersionsResponse offer) {}
 
-    /// A request of so many bytes is on its way.
+    /// Called when a request of this size is sent.
     default void sent(int bytes) {}
 
-    /// An answer of so many bytes has come.
+    /// Called when a response of this size has arrived.
     default void received(int bytes) {}
 
-    /// A connection has ended on which the node had [#greeted] us.
+    /// Called when a connection closes for which [#greeted] was called.
     default void parted() {}
 
-    /// An attempt to connect has been turned away by the node's machine. Those who asked are told next.
+    /// Called when the node's host refuses a connection, before the pending requests are failed.
     default void foundNoListener() {}
 
-    /// A node and we do not trust each other.
+    /// Called when the TLS handshake or the authentication with a node has failed.
     default void refused(Endpoint node, String why) {}
 }

@@ -1,18 +1,18 @@
 package moldau.wire.conversation;
 
-/// Why there is no answer to a request.
+/// Why a request got no response.
 ///
-/// @param why in words
+/// @param why a description for error messages
 public record Silence(Cause cause, String why) {
     public enum Cause {
         /// The connection failed, broke or was closed, or nothing came in time: perhaps the request was carried
         /// out all the same.
         UNREACHABLE,
-        /// The two ends could not agree by TLS on whom they speak to, or how.
+        /// The TLS handshake failed.
         UNSAFE,
-        /// We are not let in.
+        /// Authentication failed.
         DENIED,
-        /// The node has no version of the request in which it could be said. It was not sent.
+        /// The node supports no API version that can express the request, so it was not sent.
         UNSUPPORTED
     }
 

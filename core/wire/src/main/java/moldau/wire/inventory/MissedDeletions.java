@@ -2,25 +2,26 @@ package moldau.wire.inventory;
 
 import moldau.wire.message.FetchResponse;
 
-/// Tells a backup or a mirror from its fetch responses whether compaction has removed a tombstone or a transaction
-/// marker before it was copied. The copy would keep what that one deleted or aborted.
+/// Detects from fetch responses whether compaction removed a tombstone or transaction marker before a backup or mirror
+/// had copied it. The copy would then keep deleted or aborted records.
 ///
-/// A copy that began empty does not need those in the part of the log that was compacted by then, because it never got
-/// the records that they deleted.
+/// A copy that began empty does not need the tombstones and markers in the part of the log that was already compacted,
+/// because it never received the records that they deleted.
 public final class MissedDeletions {
-    /// The copy has no record that anything before this offset deletes.
+    /// Tombstones and markers below this offset may be missed, because they affect no record in the copy.
     private long harmlessEnd;
 
     public enum Verdict {
         NONE,
-        /// Some are gone, and so were the records that they deleted.
+        /// Tombstones or markers were missed, but the records that they deleted were not copied either.
         HARMLESS,
         SOME,
         /// The broker does not tell: it is Apache Kafka or an older release, or the topic is tiered.
         UNKNOWN
     }
 
-    /// The copy is empty, or an operator has accepted what it has missed so far.
+    /// Treats all that the source has compacted so far as harmless. Call it if the copy is empty, or if an operator has
+    /// accepted the missed deletions.
     public void forgive(FetchResponse.LogState source) {
         harmlessEnd = compactedEnd(source);
     }

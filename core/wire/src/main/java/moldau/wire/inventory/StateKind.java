@@ -10,7 +10,7 @@ package moldau.wire.inventory;
 public enum StateKind {
     BROKER_DEFAULTS("default settings of brokers", Fate.COPIED, Fate.NAMED),
     GROUP_SETTINGS("settings of groups", Fate.COPIED, Fate.COPIED),
-    /// With their records, numbers of partitions and replicas, and the [CarriedSettings].
+    /// Topics with their records, partition counts, replication factors and [CarriedSettings].
     TOPICS("topics", Fate.COPIED, Fate.COPIED),
     SCHEMAS("schemas", Fate.COPIED, Fate.COPIED),
     /// Committed offsets, and the state of each record in a share group.
@@ -31,9 +31,9 @@ public enum StateKind {
 
     public enum Fate {
         COPIED,
-        /// The copy lacks it, and the operator is told of each item.
+        /// The state is not copied, and each item is reported to the operator.
         NAMED,
-        /// The other cluster or its clients make their own.
+        /// The state is not copied, because the other cluster or its clients recreate it.
         REBUILT
     }
 

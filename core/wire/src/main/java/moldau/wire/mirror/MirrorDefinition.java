@@ -38,11 +38,11 @@ public record MirrorDefinition(
     public static final String CLIENT = "client.";
     /// The address of the source's schema registry, which may hold a password.
     public static final String REGISTRY = CLIENT + "schema.registry.url";
-    /// Present if a promotion may leave things out. It stands among the client settings, because release 0.4.0 passes
-    /// over those that it does not know, but over the whole mirror if any other field is unknown.
+    /// Present if a promotion may leave things out. It is stored among the client settings, because release 0.4.0
+    /// ignores unknown client settings, but ignores the whole mirror if any other field is unknown.
     public static final String ACCEPTS_LEFT_OUT = CLIENT + "accept.left.out";
-    /// Present if the brokers have ended the mirror because both clusters agreed, which a failover does not ask. It
-    /// stands among the client settings for the same reason.
+    /// Present if the brokers ended the mirror because both clusters matched, which a failover does not check. It is
+    /// stored among the client settings for the same reason as [#ACCEPTS_LEFT_OUT].
     public static final String ENDED_LEVEL = CLIENT + "ended.level";
     /// The name of a file on the brokers that has all security settings for the source.
     public static final String CREDENTIALS_FILE = CLIENT + "credentials.file";
@@ -72,7 +72,8 @@ public record MirrorDefinition(
         return key.startsWith(PREFIX) && dot > 0 && key.startsWith(CLIENT, dot + 1);
     }
 
-    /// Stands in for the mirror of topics that are made writable without it. No real mirror has its version.
+    /// Returns a placeholder, for topics that are made writable without their mirror. No real mirror has its version,
+    /// 0.
     public static MirrorDefinition standIn(String name) {
         return new MirrorDefinition(
                 name, List.of(), "", List.of(), false, 0, false, 0, 0, MirrorPhase.PROMOTED, Map.of());

@@ -20,13 +20,13 @@ public record MirrorProgress(
     /// The remedy `skip:OFFSET` goes on although records from OFFSET on are missing.
     public static final String SKIP = "skip:";
 
-    /// What the source said longer ago than this says nothing about the lag.
+    /// If the source's last response is older than this, the lag is reported as unknown.
     private static final long HEARD_MS_MAX = 10_000;
     private static final int FIELDS = 12;
 
     public enum State {
         COPYING,
-        /// The trouble may pass by itself.
+        /// Copying is held up by a problem that may go away by itself.
         WAITING,
         PAUSED,
         /// The partition needs an operator.

@@ -21,7 +21,8 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
 
     private static final String PARTITION = KEY + ".partition";
     private static final String NOTE = KEY + ".note";
-    /// Release 0.4.0 passes over rows with another name, but fails on a note of a kind that it does not know.
+    /// These notes have their own row name, because release 0.4.0 ignores unknown rows, but fails on an unknown kind of
+    /// note.
     private static final String LEFT_OUT_NOTE = KEY + ".left.out";
     private static final String REGISTRY = KEY + ".registry.";
     private static final byte BROKER = 4;

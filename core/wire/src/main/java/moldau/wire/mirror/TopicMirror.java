@@ -35,7 +35,7 @@ public record TopicMirror(
     /// How far a promotion raises the leader epochs. The source may go on electing leaders, and a failback needs its
     /// epochs to stay below those of the records here.
     public static final int EPOCH_GAP = 1_000;
-    /// The settings that steer a mirror. A release removes them.
+    /// The settings that control a topic's mirroring. They are removed when the topic becomes writable.
     public static final List<String> MANAGED = List.of(NAME, CLOSING, ACCEPTED, STARTS, SINCE_MS, EPOCH_MIN);
     /// The settings that stay after a promotion, for a failback.
     public static final List<String> LASTING = List.of(SOURCE_ID, PROMOTED_AT);
@@ -87,7 +87,7 @@ public record TopicMirror(
         return accepted.contains(partition + ":" + remedy);
     }
 
-    /// Returns the sentence for whoever tries to write to the topic.
+    /// Returns the error message for a producer that writes to the mirrored topic.
     public String refusal() {
         return "The topic is read-only, because mirror " + name + " copies it from another cluster. Write to the"
                 + " source, or run: moldau mirror promote " + name;

@@ -24,7 +24,7 @@ public final class BackgroundRenewal implements Bearer.Supplier {
         long nowMs();
     }
 
-    /// Marks a login callback handler that is asked only while a connection waits for it.
+    /// Marks a login callback handler that is never called in the background, but only when a connection needs a token.
     public interface Exempt {}
 
     private final Source source;

@@ -4,16 +4,16 @@ import java.util.HashMap;
 import java.util.Map;
 import moldau.base.fault.Malformed;
 
-/// What is said by OAUTHBEARER (RFC 7628): `n,,` 0x01 `auth=Bearer token` 0x01 0x01, with more between for who
-/// extends it (KIP-342).
+/// Builds and parses the client message of OAUTHBEARER (RFC 7628): `n,,` 0x01 `auth=Bearer token` 0x01 0x01. SASL
+/// extensions (KIP-342) follow the token.
 public final class Bearer {
     private static final String AUTH = "auth=Bearer ";
 
     private Bearer() {}
 
-    /// Who has a token for each new connection.
+    /// Supplies the token for each new connection.
     public interface Supplier {
-        /// A [#message]. May block.
+        /// Returns the client's first message, as built by [#message]. May block.
         byte[] firstMessage();
     }
 
@@ -48,7 +48,7 @@ public final class Bearer {
         return extensions;
     }
 
-    /// For whom a client wants to act; empty for itself.
+    /// Returns the authorization id in a message; empty if the client acts as itself.
     public static String actsFor(byte[] message) {
         String text = ScramText.text(message);
         int end = text.indexOf('\1');

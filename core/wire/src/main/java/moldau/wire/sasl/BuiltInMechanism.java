@@ -3,7 +3,7 @@ package moldau.wire.sasl;
 import java.util.function.UnaryOperator;
 import moldau.base.Random;
 
-/// PLAIN, SCRAM, OAUTHBEARER or GSSAPI, for the end that logs in.
+/// The client side of PLAIN, SCRAM, OAUTHBEARER or GSSAPI.
 record BuiltInMechanism(Credentials credentials, Random random) implements Mechanism {
     @Override
     public String name() {
@@ -15,7 +15,7 @@ record BuiltInMechanism(Credentials credentials, Random random) implements Mecha
         return Exchange.of(credentials, nonce(), host)::answer;
     }
 
-    /// A password is at hand, so its logins need not take turns.
+    /// Logins that may wait for a token or a Kerberos ticket run one at a time. Logins with a password run in parallel.
     @Override
     public Object lane() {
         return credentials.tokens() != null ? credentials.tokens() : credentials.tickets();

@@ -10,12 +10,12 @@ import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.wire.ScramMechanism;
 
-/// Who logs in, and by what.
+/// A client's SASL mechanism and credentials.
 ///
-/// @param mechanism as SASL calls it, such as `SCRAM-SHA-512`
-/// @param byToken the name and the password are those of a delegation token (KIP-48)
-/// @param tokens of OAUTHBEARER, which has neither name nor password; null for all others
-/// @param tickets of GSSAPI, which has neither, too; null for all others
+/// @param mechanism the SASL name, such as `SCRAM-SHA-512`
+/// @param byToken whether the user and password belong to a delegation token (KIP-48)
+/// @param tokens replaces user and password for OAUTHBEARER; null otherwise
+/// @param tickets replaces user and password for GSSAPI; null otherwise
 public record Credentials(
         String mechanism, String user, Secret password, boolean byToken, Bearer.Supplier tokens,
         Tickets tickets) {
@@ -26,9 +26,9 @@ public record Credentials(
         this(mechanism, user, password, byToken, null, null);
     }
 
-    /// As the settings of a client have them.
+    /// Reads the credentials from a client's settings.
     ///
-    /// @throws IllegalArgumentException if they are missing or of no use
+    /// @throws IllegalArgumentException if they are missing or invalid
     public static Credentials of(World world, Settings settings) {
         String mechanism = settings.get(SecuritySettings.SASL_MECHANISM);
         Optional<Secret> text = settings.find(SecuritySettings.SASL_JAAS_CONFIG);
@@ -46,7 +46,7 @@ public record Credentials(
         return of(world, settings, mechanism, entry);
     }
 
-    /// Of OAUTHBEARER.
+    /// Creates credentials for OAUTHBEARER.
     public static Credentials of(Bearer.Supplier tokens) {
         return new Credentials(OAUTHBEARER, "", new Secret(""), false, tokens, null);
     }
@@ -65,8 +65,10 @@ public record Credentials(
         return ScramMechanism.of(mechanism) != null ? "ScramLoginModule" : "PlainLoginModule";
     }
 
-    /// @param settings say more of some mechanisms
-    /// @throws IllegalArgumentException as above
+    /// Reads the credentials from a JAAS entry.
+    ///
+    /// @param settings further options for OAUTHBEARER and GSSAPI
+    /// @throws IllegalArgumentException if the credentials are missing or invalid
     public static Credentials of(World world, Settings settings, String mechanism, Jaas.Entry entry) {
         if (mechanism.equals(OAUTHBEARER)) {
             TokenSource source = TokenSource.of(world, settings, entry.options());

@@ -7,7 +7,7 @@ import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
 
-/// A connection that was not let in, and why.
+/// A connection that was closed because authentication failed, together with the reason.
 record Denied(Connection closed, String trouble) implements Connection {
     @Override
     public Loop loop() {
@@ -24,7 +24,7 @@ record Denied(Connection closed, String trouble) implements Connection {
         return closed.local();
     }
 
-    /// Nobody takes it any more.
+    /// Discards the bytes, because the connection is closed.
     @Override
     public void send(ByteBuffer bytes) {}
 

@@ -6,15 +6,17 @@ import moldau.base.Kerberos;
 import moldau.base.fault.Malformed;
 import moldau.wire.ScramMechanism;
 
-/// What one who logs in says to each message of the other end. Off the loops: it may take long.
+/// The client side of one SASL exchange. It may block, so it never runs on an event loop.
 interface Exchange {
+    /// Returns the response to the server's challenge.
+    ///
     /// @param challenge empty for the first message
-    /// @return null if nothing is left to say
-    /// @throws Malformed if the other end does not know what it should, or talks nonsense
+    /// @return null if the exchange is complete
+    /// @throws Malformed if the server's proof is wrong or its message is invalid
     byte[] answer(byte[] challenge);
 
-    /// @param nonce that nobody can guess
-    /// @param host of the other end, which tickets are made out to
+    /// @param nonce an unpredictable value for SCRAM
+    /// @param host the server's host, for the Kerberos service ticket
     static Exchange of(Credentials credentials, String nonce, String host) {
         if (credentials.tokens() != null) return new ByToken(credentials.tokens());
         if (credentials.tickets() != null) return new ByTicket(credentials.tickets(), host);
@@ -39,7 +41,7 @@ interface Exchange {
         }
     }
 
-    /// OAUTHBEARER (RFC 7628): the token, and a nod if it is not taken.
+    /// OAUTHBEARER (RFC 7628): sends the token, and acknowledges a rejection with the byte 0x01.
     final class ByToken implements Exchange {
         private static final byte[] NOD = {1};
 
@@ -118,7 +120,8 @@ interface Exchange {
             return ScramText.utf8(last + ",p=" + ScramText.base64(mechanism.proof(salted, all)));
         }
 
-        /// Too few would let a stranger try passwords on what we answer; too many would keep us busy.
+        /// Checks the iteration count. Too few would let a fake server brute-force the password from our proof, and too
+        /// many would waste our CPU.
         private static int iterations(String text) {
             int iterations = text.matches("\\d{1,7}") ? Integer.parseInt(text) : 0;
             if (iterations < ScramMechanism.ITERATIONS_MIN || iterations > 1_000_000) {

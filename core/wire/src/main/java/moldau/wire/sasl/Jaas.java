@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/// Entries of JAAS, read as text: nothing of what they name is loaded (T31).
+/// Parses JAAS entries as text, without loading any class that they name (T31).
 ///
 /// ```text
 ///   entry    module flag name=value ... ;      flag: required, requisite, sufficient or optional
 ///   file     section { entry ... } ;           `KafkaServer`, `KafkaClient`, `external.KafkaServer`
 /// ```
 ///
-/// Complaints never repeat a value: it may be a password.
+/// Error messages never quote a value, because it may be a password.
 public final class Jaas {
     private static final int OPTIONS_MAX = 100_000;
 
@@ -22,21 +22,21 @@ public final class Jaas {
     /// Whether the last token stood in quotes.
     private boolean isQuoted;
 
-    /// @param module the class that would be loaded, elsewhere
+    /// @param module the class name of the login module, which is not loaded here
     /// @param options by name; some are secrets
     public record Entry(String module, Map<String, String> options) {
-        /// Without the package, which differs where Kafka's classes were moved.
+        /// The module's simple class name. The package is dropped, because it differs in shaded copies of Kafka.
         public String moduleName() {
             return module.substring(module.lastIndexOf('.') + 1);
         }
 
-        /// Whether the module is one of those that come with Kafka, whose work needs no class.
+        /// Whether this is one of Kafka's standard login modules, which we implement without loading the class.
         public boolean isBuiltIn() {
             return List.of("PlainLoginModule", "ScramLoginModule", "OAuthBearerLoginModule", "Krb5LoginModule")
                     .contains(moduleName());
         }
 
-        /// As a value of `sasl.jaas.config`, with its secrets.
+        /// Formats the entry as a value of `sasl.jaas.config`, including its secrets.
         public String text() {
             var text = new StringBuilder(module + " required");
             options.forEach((name, value) -> text.append(' ').append(name).append("=\"")
@@ -53,7 +53,7 @@ public final class Jaas {
             return value;
         }
 
-        /// Says nothing of the values.
+        /// Omits the option values, which may be secrets.
         @Override
         public String toString() {
             return moduleName() + options.keySet();
@@ -64,9 +64,9 @@ public final class Jaas {
         this.text = text;
     }
 
-    /// What `sasl.jaas.config` holds: one entry.
+    /// Parses a value of `sasl.jaas.config`.
     ///
-    /// @throws IllegalArgumentException if it is none
+    /// @throws IllegalArgumentException unless it is exactly one valid entry
     public static Entry entry(String text) {
         var jaas = new Jaas(text);
         String module = jaas.next();
@@ -76,9 +76,9 @@ public final class Jaas {
         return entry;
     }
 
-    /// What a file holds that `java.security.auth.login.config` names.
+    /// Parses a JAAS file, as named by `java.security.auth.login.config`.
     ///
-    /// @throws IllegalArgumentException if it is none
+    /// @throws IllegalArgumentException if the syntax is invalid
     public static Map<String, List<Entry>> sections(String text) {
         var jaas = new Jaas(text);
         var sections = new LinkedHashMap<String, List<Entry>>();

@@ -7,8 +7,8 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The file that `-Djava.security.auth.login.config` names, for who has no `sasl.jaas.config`: as Apache Kafka's
-/// scripts are told by `KAFKA_OPTS`.
+/// Reads the JAAS file named by `-Djava.security.auth.login.config`, which applies if `sasl.jaas.config` is not set.
+/// Users of Apache Kafka's scripts pass that property in `KAFKA_OPTS`.
 public final class JaasFile {
     private static final String PROPERTY = "java.security.auth.login.config";
     private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^{}]+)}");

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.fault.Malformed;
 
-/// Reads JSON (RFC 8259) of strangers: tokens, keys and answers of who issues them. Objects become maps, numbers
-/// doubles. No name comes twice in an object, and nothing is deeper than [#DEPTH_MAX] (T8).
+/// Parses untrusted JSON (RFC 8259): tokens, keys and responses of identity providers. Objects become maps, and numbers
+/// become doubles. Duplicate names and nesting beyond [#DEPTH_MAX] are rejected (T8).
 public final class JsonValue {
     private static final int DEPTH_MAX = 16;
 
@@ -18,8 +18,9 @@ public final class JsonValue {
         this.text = text;
     }
 
-    /// @return the object that the text is
-    /// @throws Malformed if it is none
+    /// Parses a JSON object.
+    ///
+    /// @throws Malformed if the text is anything else
     public static Map<String, Object> object(String text) {
         var json = new JsonValue(text);
         Object value = json.value(0);

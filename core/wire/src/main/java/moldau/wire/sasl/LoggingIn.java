@@ -17,7 +17,7 @@ import moldau.wire.message.SaslAuthenticateResponse;
 import moldau.wire.message.SaslHandshakeRequest;
 import moldau.wire.message.SaslHandshakeResponse;
 
-/// One connection that logs in, and hands everything on from then on.
+/// Authenticates one outgoing connection with SASL, and then forwards all its events to the connection's owner.
 ///
 /// ```text
 ///   open ──SaslHandshake──► mechanism agreed ──SaslAuthenticate, as often as needed──► in
@@ -43,8 +43,8 @@ final class LoggingIn implements Connection.Events {
     private boolean over;
 
     /// @param lane exchanges with the same lane run one after the other; null for no such order
-    /// @param exchanges gives a new one for each authentication
-    /// @param events of who wants the connection
+    /// @param exchanges supplies a new exchange for each authentication
+    /// @param events the callbacks of the connection's owner
     LoggingIn(String mechanism, Object lane, Supplier<Exchange> exchanges, Work work, Connection.Events events) {
         this.mechanism = mechanism;
         this.lane = lane;
@@ -100,8 +100,8 @@ final class LoggingIn implements Connection.Events {
         }
     }
 
-    /// The arithmetic of a password takes long on purpose: not on the loop. Where a KDC is asked, one log-in after
-    /// the other: if it does not answer, others have threads left for their work.
+    /// Computes the next SASL message on a worker thread, because password hashing is slow by design. Logins that
+    /// contact a KDC run one at a time, so that an unresponsive KDC cannot occupy every worker.
     private void say(byte[] challenge) {
         byte[][] answer = new byte[1][];
         work.run(lane, () -> answer[0] = exchange.answer(challenge), connection.loop(), failure -> {

@@ -2,7 +2,7 @@ package moldau.wire.sasl;
 
 import java.util.function.UnaryOperator;
 
-/// A SASL mechanism with its credentials, for the end that logs in.
+/// The client side of a SASL mechanism, with its credentials.
 public interface Mechanism {
     /// The name by which brokers know it, such as `AWS_MSK_IAM`.
     String name();
@@ -19,6 +19,6 @@ public interface Mechanism {
         return this;
     }
 
-    /// Lets go of what a plug-in holds for it. Does not block.
+    /// Releases the resources that a plug-in holds for this mechanism. Does not block.
     default void release() {}
 }

@@ -32,9 +32,10 @@ public final class ProviderHttp {
 
     /// When a request that has failed is sent again.
     public enum Retry {
-        /// After every failure that may pass.
+        /// Retry after every transient failure.
         ALWAYS,
-        /// Only if the provider has not acted on it. A code or a refresh token that comes twice looks stolen.
+        /// Retry only if the provider has not processed the request, because a reused authorization code or refresh
+        /// token looks stolen.
         IF_UNUSED,
         NEVER
     }

@@ -27,7 +27,7 @@ public final class ProviderOptions {
     private static final Pattern PROXY_URL = Pattern.compile(
             "(?:http://)?(?:\\[([\\p{XDigit}:.]+)]|([\\w.-]+)):(\\d{1,5})/?", Pattern.CASE_INSENSITIVE);
     private static final int PORT_MAX = 65_535;
-    /// To replace one of these would break a login, or its protection.
+    /// OAuth parameters that users may not override, because that would break a login or its protection.
     private static final Set<String> RESERVED = Set.of("client_id", "client_secret", "code", "code_challenge",
             "code_challenge_method", "code_verifier", "grant_type", "nonce", "redirect_uri", "response_mode",
             "response_type", "scope", "state");

@@ -7,8 +7,8 @@ import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Work;
 
-/// Another network where each connection we make has logged in before it is told of as open. Who is not let
-/// in is closed with [Connection.Reason#DENIED]. Connections that others make to us are not touched.
+/// Wraps a network so that each outgoing connection authenticates with SASL before it is reported as open. If that
+/// fails, the connection is closed with [Connection.Reason#DENIED]. Incoming connections are not affected.
 public final class SaslNetwork implements Network {
     private final Network inner;
     private final Work work;

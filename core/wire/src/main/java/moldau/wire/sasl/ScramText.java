@@ -15,7 +15,7 @@ import moldau.base.fault.Malformed;
 ///
 /// The proofs are of `client first without n,,` `,` `server first` `,` `client final without its proof`.
 public final class ScramText {
-    /// `n,,`: nobody binds the log-in to its channel, or acts for another.
+    /// The GS2 header without channel binding and without an authorization id.
     public static final String HEADER = "n,,";
     private static final int CHARS_MAX = 8_192;
 
@@ -37,7 +37,7 @@ public final class ScramText {
         return parts;
     }
 
-    /// One of them.
+    /// Returns a required attribute of a SCRAM message.
     public static String part(Map<String, String> parts, String name) {
         String value = parts.get(name);
         if (value == null) throw new Malformed("a SCRAM message has no " + name);
@@ -56,7 +56,7 @@ public final class ScramText {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    /// A name as it stands in messages, where commas and equals signs part them.
+    /// Escapes commas and equals signs in a user name, because SCRAM uses them as separators.
     public static String escaped(String name) {
         return name.replace("=", "=3D").replace(",", "=2C");
     }

@@ -8,9 +8,8 @@ import moldau.base.fault.Malformed;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 
-/// Where one who logs in by Kerberos has its ticket from: a KDC that knows its key, or where `kinit` has put it.
-/// One ticket serves all connections. There is no thread that keeps it fresh: it is renewed when somebody
-/// connects and most of its life is over.
+/// Holds a client's Kerberos ticket, obtained from the KDC with a keytab or from the cache of `kinit`. All connections
+/// share it. There is no refresh thread: a new connection renews the ticket if most of its lifetime has passed.
 public final class Tickets {
     private final World world;
     private final Map<String, String> options;
@@ -53,7 +52,7 @@ public final class Tickets {
         return bySetting.isEmpty() ? byOption : bySetting;
     }
 
-    /// A log-in at a host. Blocks; one call at a time.
+    /// Starts a GSSAPI exchange with a host, and renews the ticket first if needed. Blocks, and is not thread-safe.
     ///
     /// @throws Malformed if there is no ticket
     Kerberos.Talk talk(String host) {
@@ -64,7 +63,7 @@ public final class Tickets {
     }
 
     private void renew(long now, boolean isNeeded) {
-        // While the old one is good, a KDC that does not answer is not asked for each connection.
+        // Back off, so that an unresponsive KDC is not contacted for each connection while the old ticket is valid.
         renewMs = Saturating.plus(now, pauseMs);
         try {
             ticket = world.kerberos().logIn(options);

@@ -12,8 +12,8 @@ import moldau.base.settings.Secret;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 
-/// Where a client of OAUTHBEARER has its tokens from: who issues them, for its id and secret (RFC 6749, section
-/// 4.4, KIP-768), or a file that somebody else keeps fresh. One token serves all connections while it is good.
+/// Obtains a client's OAUTHBEARER tokens, with the client credentials grant (RFC 6749, section 4.4, KIP-768) or from a
+/// file that another program refreshes. All connections share a token while it is valid.
 public final class TokenSource implements BackgroundRenewal.Source {
     /// A token is due for renewal at least this long before it expires.
     private static final long SPARE_MS = 60_000;
@@ -143,7 +143,7 @@ public final class TokenSource implements BackgroundRenewal.Source {
         }
     }
 
-    /// As forms are written (RFC 3986).
+    /// Percent-encodes a form value (RFC 3986).
     private static String encoded(String text) {
         var encoded = new StringBuilder();
         for (byte each : ScramText.utf8(text)) {

@@ -3,16 +3,16 @@ package moldau.wire.sasl;
 import java.util.stream.Stream;
 import moldau.base.World;
 
-/// Where settings may send us for tokens and keys: only to what `-D` options of this process allow, as in Apache
-/// Kafka since CVE-2025-27817 (T30).
+/// Restricts the URLs for tokens and keys to those that a system property allows, as Apache Kafka does since
+/// CVE-2025-27817 (T30).
 public final class Urls {
     private static final String ALLOWED = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
     private static final String FILES = "file:";
 
     private Urls() {}
 
-    /// @param key of the setting, for complaints
-    /// @throws IllegalArgumentException if it is not allowed
+    /// @param key the setting's name, for error messages
+    /// @throws IllegalArgumentException if the URL is not allowed
     public static void check(String key, String url) {
         if (!url.startsWith(FILES) && !url.startsWith("https://") && !url.startsWith("http://")) {
             throw new IllegalArgumentException(key + " must be an https, http or file URL: " + url);

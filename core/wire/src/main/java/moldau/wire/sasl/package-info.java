@@ -1,4 +1,4 @@
-/// Logging in by SASL (RFC 4422, KIP-43, KIP-152), as far as both ends share it: [SaslNetwork] is the end that
-/// logs in, for clients and for brokers among themselves; [Jaas] reads the lines that settings have
-/// credentials in; [ScramText] is what SCRAM says.
+/// The client side of SASL (RFC 4422, KIP-43, KIP-152), and the parts that it shares with the server. [SaslNetwork]
+/// authenticates the connections of clients and those between brokers. [Jaas] parses JAAS entries, and [ScramText]
+/// parses SCRAM messages.
 package moldau.wire.sasl;

@@ -23,7 +23,7 @@ final class EmbeddedBrokerCustomizers implements ContextCustomizerFactory {
 
     /// Tests with equal annotations share a context, and so a broker.
     private record Adding(EmbeddedKafka wish) implements ContextCustomizer {
-        /// It runs before any bean is made, since their settings hold its address.
+        /// Starts the broker before any bean is created, because the beans' settings refer to its address.
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             EmbeddedMoldauBroker broker = AnnotatedBroker.start(wish, context.getEnvironment()::resolvePlaceholders);

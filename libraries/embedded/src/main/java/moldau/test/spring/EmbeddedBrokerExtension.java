@@ -40,7 +40,7 @@ final class EmbeddedBrokerExtension implements BeforeAllCallback, AfterAllCallba
         if (broker != null) broker.destroy();
     }
 
-    /// A nested class finds the broker of the class around it, unless it wishes for another.
+    /// Returns the test's broker. A nested class shares that of its enclosing class, unless its annotation differs.
     private static EmbeddedMoldauBroker broker(ExtensionContext context) {
         EmbeddedKafka wish = wish(context);
         ExtensionContext.Store store = context.getStore(BROKERS);

@@ -222,7 +222,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
             return;
         }
         consumer.seekToEnd(assigned);
-        // A seek is carried out by the next question, and what the test sends from here on must come after that.
+        // Seeks are lazy. Resolve them now, so that records that the test sends afterwards are not skipped.
         for (TopicPartition each : assigned) consumer.position(each);
     }
 

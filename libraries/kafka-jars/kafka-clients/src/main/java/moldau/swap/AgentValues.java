@@ -22,8 +22,9 @@ public record AgentValues(Given settings, List<ClusterResourceListener> listener
         return settings.values().get(ProducerConfig.CLIENT_ID_CONFIG).toString();
     }
 
-    /// OpenTelemetry reads only the bootstrap servers. All settings would call config providers a second time. The
-    /// library may be shaded or in another class loader, so the field is filled whether we can see it or not.
+    /// Returns a minimal config, because OpenTelemetry reads only the bootstrap servers, and passing all settings would
+    /// call config providers a second time. The field is always filled, since OpenTelemetry may be shaded or in another
+    /// class loader.
     public ProducerConfig producerConfig() {
         String servers = ProducerConfig.BOOTSTRAP_SERVERS_CONFIG;
         return new ProducerConfig(Map.of(servers, settings.texts().get(servers),

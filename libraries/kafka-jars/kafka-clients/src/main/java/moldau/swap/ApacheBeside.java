@@ -9,14 +9,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
-/// Says so if Apache's jars are on the class path too. Their classes have the same names as ours, and a mix of the two
-/// fails late, with errors that do not tell why.
+/// Warns if Apache's jars are on the class path too. Their classes have the same names as ours, and a mix fails late,
+/// with obscure errors.
 public final class ApacheBeside {
     private static final AtomicBoolean HAS_LOOKED = new AtomicBoolean();
 
     private ApacheBeside() {}
 
-    /// The build puts a call of this into the classes with which programs begin.
+    /// The build inserts a call of this method into the entry-point classes, such as `KafkaProducer`.
     public static void warnOnce() {
         if (HAS_LOOKED.getAndSet(true)) return;
         List<String> jars = Stream.of("kafka/kafka-version.properties", "kafka/kafka-streams-version.properties")

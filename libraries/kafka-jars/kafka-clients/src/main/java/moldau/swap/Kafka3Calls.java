@@ -13,12 +13,12 @@ import org.apache.kafka.common.TopicPartition;
 /// Methods that the clients had up to Kafka 3. The build lets [Consumer] and [Producer] call them.
 public final class Kafka3Calls {
     private static final Duration JOINING_STEP = Duration.ofMillis(50);
-    /// A group waits so long for its slowest member, unless `max.poll.interval.ms` is set.
+    /// The longest wait for the first rebalance. It is the default of `max.poll.interval.ms`.
     private static final Duration JOINING_MAX = Duration.ofMinutes(5);
 
     private Kafka3Calls() {}
 
-    /// The time does not count the first joining of a group: Spark polls for 0 ms to learn its partitions.
+    /// Kafka 3's `poll(long)`, whose timeout excludes the first rebalance. Spark polls for 0 ms to get its assignment.
     public static <K, V> ConsumerRecords<K, V> poll(Consumer<K, V> consumer, long timeoutMs) {
         ConsumerRecords<K, V> records = consumer.poll(Duration.ofMillis(timeoutMs));
         long deadlineNanos = System.nanoTime() + JOINING_MAX.toNanos();
@@ -33,14 +33,15 @@ public final class Kafka3Calls {
         return consumer.committed(Set.of(partition)).get(partition);
     }
 
-    /// The offsets are those of no member, so no rebalance fences them.
+    /// Commits with only a group id, so a rebalance cannot fence the commit.
     @SuppressWarnings("deprecation")
     public static void sendOffsetsToTransaction(Producer<?, ?> producer, Map<TopicPartition, OffsetAndMetadata> offsets,
             String groupId) {
         producer.sendOffsetsToTransaction(offsets, new ConsumerGroupMetadata(groupId));
     }
 
-    /// A member's generation would not tell: it has one before it has its partitions.
+    /// Whether the first rebalance is still under way. The generation id cannot show that, because it is set before the
+    /// assignment.
     private static boolean isJoining(Consumer<?, ?> consumer) {
         return consumer.assignment().isEmpty() && consumer.metrics().values().stream().anyMatch(each ->
                 each.metricName().name().equals("rebalance-total") && ((Number) each.metricValue()).longValue() == 0);

@@ -5,10 +5,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What one look at the partitions of one event loop has found, summed up for each broker. [CopyTimes] fills it, and
-/// [SlowBrokers] weighs it.
+/// The replication delays found by one scan of an event loop's partitions, summed per broker. [CopyTimes] fills it, and
+/// [SlowBrokers] evaluates it.
 public final class CopySurvey {
-    /// One follower that does not fetch says nothing about its leader.
+    /// At least this many followers must stop fetching before the leader is blamed. A single one proves nothing.
     private static final int WITNESSES_MIN = 2;
     /// A broker that is late for one partition in so many is taken to be slow for all.
     private static final int WIDE_ONE_IN = 4;
@@ -32,7 +32,7 @@ public final class CopySurvey {
         }
     }
 
-    /// The writes of one broker.
+    /// Counts the writes that one broker stored in time or late.
     static final class Tally {
         private final long patienceMs;
         private int inTimeCount;
@@ -48,7 +48,7 @@ public final class CopySurvey {
 
         void inTime(long tookMs) {
             inTimeCount++;
-            // A broker that is slow beside another slow one must not make that its habit.
+            // Keep slow writes out of the baseline, even if they count as in time because a peer was slow too.
             if (tookMs > Slowness.LATE_MS_MIN) return;
             usualCount++;
             usualSumMs += tookMs;
@@ -59,7 +59,7 @@ public final class CopySurvey {
             this.waitedMs = Math.max(this.waitedMs, waitedMs);
         }
 
-        /// A late write could not be acknowledged meanwhile.
+        /// Records that a late write delayed the acknowledgement to its producer.
         void heldUp(Holdup other) {
             holdup = holdup.orWorse(other);
         }

@@ -49,13 +49,13 @@ final class CopyTime {
         lateMs = nowMs;
     }
 
-    /// The time so far is not the replica's fault.
+    /// Restarts the timing, because the delay so far was not the replica's fault.
     void restart(long nowMs) {
         sinceMs = nowMs;
         waitedMs = 0;
     }
 
-    /// Nobody cares how long this replica takes for the writes up to `awaitedOffset`.
+    /// Stops timing, and ignores the writes up to `awaitedOffset`.
     void skip(long awaitedOffset) {
         offset = awaitedOffset;
         isRunning = false;
@@ -73,7 +73,7 @@ final class CopyTime {
         return waitedMs;
     }
 
-    /// Whether the latest look found a write stored that had never been late.
+    /// Whether the latest [#look] found that the replica had stored a write without being late.
     boolean hasFinishedInTime() {
         return hasFinishedInTime;
     }

@@ -24,16 +24,16 @@ public final class SlowBrokers {
     /// A smaller response arrives in time even over a full link.
     public static final int LARGE_RESPONSE_BYTES = 16 << 10;
 
-    /// What one connection is assumed to get of a full link, at least.
+    /// The least throughput that one connection is assumed to get on a saturated network link.
     private static final int FULL_LINK_BYTES_PER_MS = 50;
     private static final long PROBATION_MS_MIN = 5_000;
     private static final long PROBATION_MS_MAX = 64 * PROBATION_MS_MIN;
     /// A broker that has been trusted for so long begins with the shortest probation again.
     private static final long RELAPSE_MS = 1_800_000;
-    /// One pause of the leader, however long, does not make it slow.
+    /// The most that one pause of the leader counts, so that a single long pause does not mark it as slow.
     private static final long PAUSE_MS_MAX = 800;
-    /// Over a slow network, writes arrive in bursts that are several round trips apart. A complaint that ended between
-    /// two of them would be gone before a second heartbeat, which is slow too, could confirm it.
+    /// How long a leader keeps reporting itself as slow after a late write. On a slow network, writes arrive in bursts
+    /// several round trips apart, and the report must last until a second heartbeat, which is slow too, confirms it.
     private static final long BETWEEN_BURSTS_MS = 5_000;
 
     private final Limits limits;
@@ -42,7 +42,8 @@ public final class SlowBrokers {
     private final Map<Integer, Long> receivingUntilMs = new ConcurrentHashMap<>();
     /// The followers that [Cluster#mayLeaveEarly].
     private final Set<Integer> judged = new TreeSet<>();
-    /// There is no peer to compare the leader's serving with, so it has to be seen quick before it can be slow.
+    /// How slowly this leader serves its followers. There is no peer to compare with, so the baseline starts high and
+    /// falls only with fast writes.
     private final Slowness serving = new Slowness(Slowness.LATE_MS_MIN);
     private final Slowness load = new Slowness(0);
     private volatile List<Integer> suspects = List.of();
@@ -54,17 +55,17 @@ public final class SlowBrokers {
 
     /// What the metadata says of the other brokers.
     public interface Cluster {
-        /// Whether it serves. A fenced broker is in no ISR anyway.
+        /// Whether the broker is active. A fenced broker is in no ISR anyway.
         boolean isActive(int broker);
 
         /// Whether it may leave an ISR before `replica.lag.time.max.ms`.
         boolean mayLeaveEarly(int broker);
 
-        /// Whether these are so few that they are ill, and the cluster is not overloaded.
+        /// Whether these slow brokers are so few that the fault is theirs, and not an overload of the cluster.
         boolean areFew(Set<Integer> brokers);
     }
 
-    /// What operators are told.
+    /// A follower's change between trusted and suspected, which is reported to operators.
     public sealed interface Change {
         /// @param waitedMs the longest wait of a write for it
         /// @param peerMs what another follower took for such a write
@@ -74,9 +75,9 @@ public final class SlowBrokers {
         record Trusted(int broker, long outMs) implements Change {}
     }
 
-    /// Why this broker should lead nothing.
+    /// This broker's report that it is too slow to lead partitions.
     ///
-    /// @param isDisk its own disk is late; otherwise it serves its followers late, or they do not reach it
+    /// @param isDisk whether its own disk is slow; otherwise it serves its followers late, or they cannot reach it
     /// @param waitedMs the longest wait of a write
     public record Complaint(boolean isDisk, long waitedMs) {}
 
@@ -118,7 +119,7 @@ public final class SlowBrokers {
         return brokers.computeIfAbsent(broker, _ -> new Slowness(0));
     }
 
-    /// Takes in what one event loop has seen.
+    /// Evaluates one event loop's survey, and returns the followers that became suspected or trusted.
     public synchronized List<Change> weigh(CopySurvey survey, Cluster cluster) {
         long nowMs = survey.nowMs();
         survey.brokers().forEach((broker, tally) -> slowness(broker).add(tally, nowMs));
@@ -140,7 +141,8 @@ public final class SlowBrokers {
         return changes;
     }
 
-    /// Those that are about to be suspected count too, or an overload would always cost its first victim.
+    /// Returns the active brokers that are slow or nearly so. Without the latter, a cluster-wide overload would always
+    /// evict the first broker to cross the limit.
     private Set<Integer> ailing(Cluster cluster, long nowMs) {
         var ailing = new TreeSet<>(suspects);
         brokers.forEach((broker, slowness) -> {
@@ -176,8 +178,8 @@ public final class SlowBrokers {
         suspects = probations.keySet().stream().filter(each -> probations.get(each).isOn).toList();
     }
 
-    /// An event loop of this broker has stood still while writes waited. What it held against others may have been
-    /// its own fault, and a loop that stands still again and again makes it a slow leader.
+    /// Records that an event loop of this broker paused while writes waited. The delays of followers that are not yet
+    /// suspected are forgiven, since the pause may have caused them. Repeated pauses mark this broker as a slow leader.
     public synchronized void paused(long pauseMs, long nowMs) {
         brokers.forEach((broker, slowness) -> {
             if (broker != limits.self() && !suspects.contains(broker)) slowness.forgive();
@@ -197,15 +199,16 @@ public final class SlowBrokers {
         }
     }
 
-    /// The followers that are kept out, in order of their ids.
+    /// The followers that are kept out of the ISR for being slow, sorted by id.
     public List<Integer> suspects() {
         return suspects;
     }
 
-    /// A suspect that is late for a few partitions only, as with one bad disk of many, stays in the others. A
-    /// follower that is late outside the ISR is no suspect, but is not let in either.
+    /// Whether a follower must stay out of one partition's ISR. A suspect that is late for only a few partitions, as
+    /// with one bad disk of many, stays in the other ISRs. A follower that is late while outside the ISR is no suspect,
+    /// but may not join either.
     ///
-    /// @param lateMs when it was last late for the partition in question
+    /// @param lateMs when it was last late for this partition
     synchronized boolean keepsOut(int broker, long lateMs, long nowMs) {
         Slowness slowness = slowness(broker);
         long healthyMs = nowMs - Math.max(lateMs, slowness.widelyAilingMs());
@@ -224,7 +227,8 @@ public final class SlowBrokers {
         Slowness disk = slowness(limits.self());
         if (disk.isSlow(nowMs)) return new Complaint(true, disk.holdup().waitedMs());
         long waitedMs = serving.holdup().waitedMs();
-        // One wait that fills the debt by itself is a standstill, perhaps of the followers, and no series of bursts.
+        // A single wait that reaches the limit by itself is a stall, perhaps of the followers, so the longer window for
+        // bursts does not apply.
         boolean isSlow = waitedMs < Slowness.DEBT_MS_MAX
                 ? serving.wasSlowWithin(BETWEEN_BURSTS_MS, nowMs) : serving.isSlow(nowMs);
         return isSlow ? new Complaint(false, waitedMs) : null;

@@ -5,12 +5,12 @@ package moldau.replication.isr;
 /// The time in which late writes wait for it adds to a debt, and the time in which it stores all writes promptly pays
 /// that off. A single hiccup is therefore forgiven, and a broker that is slow most of the time is not.
 final class Slowness {
-    /// Shorter waits come from garbage collections, lost packets and busy cores.
+    /// A shorter wait never counts as late, because garbage collections, lost packets and busy cores cause those.
     static final long LATE_MS_MIN = 500;
-    /// A write is late if it takes so many times as long as at a peer, and as usual.
+    /// A write is late if it takes this many times longer than on a peer, and than it usually does on this broker.
     static final int FAR_TIMES = 4;
     static final long DEBT_MS_MAX = 2_500;
-    /// The usual time follows about so many surveys.
+    /// The baseline is a moving average over about this many surveys.
     private static final int USUAL_SURVEYS = 16;
 
     private double usualMs;
@@ -36,7 +36,8 @@ final class Slowness {
         if (tally.hasLate()) {
             late(tally, nowMs);
         } else if (tally.hasInTime() && nowMs - lateMs > patienceMs()) {
-            // Sooner after a late write, the next one cannot be known to be late yet.
+            // Debt is repaid only a full timeout after the last late write. Until then, the next write may still turn
+            // out late.
             debtMs = Math.max(0, debtMs - Math.max(0, nowMs - settledMs));
             settledMs = nowMs;
         }
@@ -63,7 +64,7 @@ final class Slowness {
         return wasSlowWithin(DEBT_MS_MAX, nowMs);
     }
 
-    /// Whether it was slow at most `spanMs` ago, and no prompt write has spoken for it since.
+    /// Whether the broker was slow at most `spanMs` ago, and no timely write has reduced its debt since.
     boolean wasSlowWithin(long spanMs, long nowMs) {
         return debtMs == DEBT_MS_MAX && nowMs - ailingMs <= spanMs && holdup != CopySurvey.Holdup.NONE;
     }
@@ -78,7 +79,7 @@ final class Slowness {
         return ailingMs;
     }
 
-    /// When that last held for many partitions.
+    /// As [#ailingMs], counting only surveys in which the broker was late for many partitions.
     long widelyAilingMs() {
         return widelyAilingMs;
     }

@@ -2,14 +2,15 @@ package moldau.replication.raft;
 
 import moldau.replication.UsualDelays;
 
-/// Lets a follower give up on a dead or silent leader before the fetch timeout ends.
+/// Lets a Raft follower suspect ("doubt") a dead or silent leader before the fetch timeout ends.
 ///
-/// A voter in doubt starts a pre-vote, which only voters with doubts of their own grant (KIP-996): they are its
-/// witnesses. An observer in doubt asks the other voters who leads.
+/// A voter that doubts starts a pre-vote (KIP-996), which only voters that doubt the leader too will grant. An observer
+/// that doubts asks the other voters who the leader is.
 final class Doubting {
-    /// Voters stand one after the other, so that they do not split the vote.
+    /// Voters start their elections this far apart, in order of id, so that they do not split the vote.
     static final int TURN_MS = 40;
-    /// A voter that has granted a pre-vote leaves the other this long to ask for the vote itself.
+    /// After granting a pre-vote, a voter delays its own election by this long, so that the candidate can request real
+    /// votes.
     private static final int YIELD_MS = 300;
     private static final int SCOUT_MS = 50;
     /// A timer that is this late shows that the follower itself was paused.
@@ -24,14 +25,16 @@ final class Doubting {
         this.me = me;
     }
 
-    /// A fetch has left, which the leader may hold back for a while.
+    /// Called when a fetch is sent. Sets the time at which the leader is doubted, allowing for the fetch's maximum
+    /// wait.
     void asked(Role.Follower it) {
         it.askedMs = me.nowMs;
         if (!me.timeouts.isFast() || it.doubts || !isWarm(it)) return;
         it.doubtAtMs = me.nowMs + me.timeouts.fetchWaitMs() + delays.patienceMs(me.nowMs);
     }
 
-    /// Only an answer ends a doubt. A leader that merely announces itself may be unable to hear anybody.
+    /// Called for a fetch response, which alone clears a doubt: a leader that only sends BeginQuorumEpoch may be unable
+    /// to receive.
     void answered(Role.Follower it) {
         latest = null;
         it.doubts = false;
@@ -75,8 +78,8 @@ final class Doubting {
                 .count();
     }
 
-    /// Whether an observer in doubt has only learnt that there is an election. If it acted on that, it would go on to
-    /// ask the bootstrap servers in turn, and wait for the silent one.
+    /// Whether a doubting observer should ignore a response that names no leader. Acting on it would make the observer
+    /// try the bootstrap servers in turn, and wait for the unresponsive one.
     boolean isOfNoUse(int from, Answer answer) {
         return me.role instanceof Role.Follower it && it.doubts && !me.mayStand() && from != it.leaderId
                 && answer.leaderId() < 0;

@@ -64,7 +64,7 @@ public final class AuditFiles implements AuditLog.Sink {
     /// Lists the audit logs in a directory by their nodes, each with its oldest file first.
     public static List<AuditFile> list(Path dir) throws IOException {
         var all = new TreeSet<>(Comparator.comparingLong(AuditFile::node).thenComparingLong(AuditFile::number));
-        // While a file is there both ways, the whole one counts.
+        // If a file exists both whole and as a copy of its changes, the whole one wins, because it is added first.
         all.addAll(list(dir, true));
         Path changes = dir.resolve(KeptChanges.DIRECTORY);
         if (Files.isDirectory(changes)) all.addAll(list(changes, false));

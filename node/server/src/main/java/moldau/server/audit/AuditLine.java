@@ -57,7 +57,7 @@ public record AuditLine(String text, Map<?, ?> fields) {
         return fields.containsKey("api") ? get("api", "operation") : get("activity_name");
     }
 
-    /// How many lost entries this one tells of; usually 0.
+    /// If this entry reports lost audit entries, returns their number; otherwise 0.
     public long lost() {
         String count = operation().equals(AuditLog.LOST) ? get("resources", "data", "entries") : "";
         return count.matches("\\d{1,18}") ? Long.parseLong(count) : 0;

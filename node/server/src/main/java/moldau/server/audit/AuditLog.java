@@ -24,7 +24,8 @@ final class AuditLog implements Audit {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     /// Room for the entries of a request that creates ten thousand topics.
     static final int QUEUE_BYTES_MAX = 16 << 20;
-    /// Changes have the other half to themselves, so that no flood of logins or failures can push them out.
+    /// The queue's limit for entries that are not changes. The other half is reserved for changes, so that a flood of
+    /// logins or failures cannot crowd them out.
     private static final int OTHERS_BYTES_MAX = QUEUE_BYTES_MAX / 2;
     private static final int ENTRY_BYTES = 300;
     private static final int DETAIL_BYTES = 64;
@@ -35,7 +36,7 @@ final class AuditLog implements Audit {
     static final long STALL_MS = 10_000;
     private static final long LOSS_WARNING_MS = 3_600_000;
     private static final long PAUSE_NANOS = 1_000_000_000L;
-    /// Entries of this time share one fsync.
+    /// How long the writer collects entries, so that they share one fsync.
     private static final long GATHER_MS = 20;
     private static final long CLOSE_MS_MAX = 10_000;
     private static final long IDLE = Long.MIN_VALUE;
@@ -48,7 +49,7 @@ final class AuditLog implements Audit {
         /// Makes all lines durable, or none.
         void append(byte[] lines) throws IOException;
 
-        /// More than this is appended at once only by a single line.
+        /// The size at which a batch of lines is closed. Its last line may exceed this.
         int batchBytesMax();
 
         void close();
@@ -66,7 +67,7 @@ final class AuditLog implements Audit {
     private long queuedBytes;
     private long written;
     private long lost;
-    /// The lost entries that no entry has told of yet.
+    /// The number of lost entries that no `EntriesLost` entry has reported yet.
     private long untold;
     private long lostMs;
     private boolean hasLostChange;
@@ -242,7 +243,7 @@ final class AuditLog implements Audit {
         return hadFailed;
     }
 
-    /// @return whether this is news
+    /// Records a failed write, and returns whether its reason differs from that of the current failure.
     private synchronized boolean failed(String why) {
         writingSinceMs = IDLE;
         boolean isNew = !why.equals(failure);

@@ -17,7 +17,7 @@ import java.util.Set;
 /// Saves the changes in a file of the audit log before rotation deletes it. However many logins and refusals there are,
 /// only newer changes can then push a change out.
 final class KeptChanges {
-    /// A directory of their own keeps the copies from a collector that has already shipped their lines.
+    /// The copies have their own directory, so that a log collector does not ship their lines a second time.
     static final String DIRECTORY = "changes";
 
     private KeptChanges() {}
@@ -33,7 +33,7 @@ final class KeptChanges {
                         StandardOpenOption.TRUNCATE_EXISTING), permissions)) {
             Writer out = Channels.newWriter(file, StandardCharsets.ISO_8859_1);
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                // That entries were lost must be known for as long as the changes around them are.
+                // Keep the `EntriesLost` lines too, so that a gap stays visible as long as the changes around it.
                 if (Ocsf.isChange(line) || line.contains("\"api\":{\"operation\":\"" + AuditLog.LOST + '"')) {
                     out.write(line + "\n");
                 }

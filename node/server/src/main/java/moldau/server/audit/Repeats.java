@@ -21,9 +21,10 @@ final class Repeats {
     static final int SINGLE_MAX = 10;
     static final long PERIOD_MS = 60_000;
     private static final long HOUR_MS = 3_600_000;
-    /// What a [Tally] remembers in one period. Further entries are not counted together.
+    /// The memory limit of a [Tally] per period. Beyond it, entries are written singly.
     private static final int BYTES_MAX = 4 << 20;
-    /// A client that has not logged in chooses its names freely, so an address has only so many kinds of failures.
+    /// The most distinct failures that are tracked per address, because an unauthenticated client can invent any number
+    /// of names.
     private static final int KINDS_OF_ADDRESS_MAX = 10;
     private static final Set<String> COMMITS = Set.of("OffsetCommit", "AlterShareGroupOffsets");
     private static final Set<Activity> OF_CONNECTIONS = Set.of(Activity.LOGIN, Activity.READ, Activity.WRITE);

@@ -64,7 +64,7 @@ public record SchemaChanges(Audit audit) implements SchemaStore.Watcher {
             case "SCHEMA" -> isTombstone || value.flag("deleted")
                     ? stored(actor, Activity.DELETE, "DeleteSchema", subject.with("permanent", isTombstone))
                     : stored(actor, Activity.CREATE, "RegisterSchema", subject);
-            // The tombstones of these two only tidy up after the versions have been deleted for good.
+            // Tombstones of these two key types only clean up after a permanent deletion, so they get no entry.
             case "DELETE_SUBJECT" -> isTombstone ? null : stored(actor, Activity.DELETE, "DeleteSubject", subject);
             case "CLEAR_SUBJECT" -> isTombstone ? null
                     : stored(actor, Activity.DELETE, "DeleteSubject", subject.with("permanent", true));

@@ -57,7 +57,8 @@ public final class BackupLocation {
 
     private static Settings parse(Map<String, String> texts) {
         for (String key : texts.keySet()) {
-            // Nobody may believe that a backup is compressed or encrypted because of a setting that has no effect.
+            // Reject settings that have no effect here, or the operator might wrongly believe that backups are
+            // compressed or encrypted.
             boolean isKnown = key.matches("(storage|encryption)\\..*") && TierStoreSettings.STORE.has(key)
                     || key.startsWith(TierStoreSettings.KEY_PAIRS.key() + ".") && key.endsWith(".key.file");
             if (!isKnown) throw BackupFailure.refused("a backup's location has no setting '" + key + "'");
@@ -103,7 +104,7 @@ public final class BackupLocation {
         if (Files.isDirectory(path)) return path.toString();
         if (!creates) throw BackupFailure.notFound("there is no directory " + location);
         try {
-            // A backup holds all records and the keys of users.
+            // Only the owner gets access, because a backup holds all records and the users' credentials.
             Files.createDirectory(path, PosixFilePermissions.asFileAttribute(
                     PosixFilePermissions.fromString("rwx------")));
             return path.toString();

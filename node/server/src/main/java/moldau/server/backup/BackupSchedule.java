@@ -100,7 +100,7 @@ public final class BackupSchedule implements AutoCloseable {
                 guard, () -> hasLooked ? Math.min(LOOK_MS_MAX, intervalMs / 4) : FIRST_LOOK_MS, this::look);
     }
 
-    /// Before the node starts.
+    /// Validates the backup settings before the node starts.
     public static void check(Settings settings) {
         try {
             Pattern.compile(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS));
@@ -151,8 +151,8 @@ public final class BackupSchedule implements AutoCloseable {
                 backup.with("location", location), outcome));
     }
 
-    /// The file of settings is read at each look, so that an operator can replace the keys in it. A directory is opened
-    /// at each look, so that one whose mount has gone is noticed.
+    /// Opens the backup location for a periodic check. The settings file is read each time, so that an operator can
+    /// replace the keys in it. A directory is reopened each time, so that a lost mount is noticed.
     private void openStore() {
         Map<String, String> now = readStoreSettings();
         if (store != null && now.equals(storeSettings) && BackupLocation.isBucket(location)) return;

@@ -57,7 +57,7 @@ public final class NodeConnection implements AutoCloseable {
         this.settings = settings;
     }
 
-    /// Whether a failure is the cluster's answer or its silence, and so no bug of the job that met it.
+    /// Whether a failure is an error response or an unreachable cluster, and so not a bug in the job.
     public static boolean isExpected(Throwable failure) {
         return failure instanceof Unreachable || failure instanceof Refused || failure instanceof KafkaException;
     }

@@ -19,7 +19,7 @@ import moldau.wire.message.BrokerHeartbeatResponse.Failover;
 /// after the first failover.
 ///
 /// ```text
-///   time node waited kind evidence      a line for each; the last two as in a web address
+///   time node waited kind evidence      a line for each; the last two are URL-encoded
 /// ```
 final class FailoverHistory {
     static final String NAME = "moldau.failovers";
@@ -66,7 +66,8 @@ final class FailoverHistory {
                         Long.parseLong(words[2])));
             }
         } catch (IOException | IllegalArgumentException _) {
-            // Mostly there is no file. What follows a damaged line is lost, and the log still has it.
+            // Usually the file does not exist. Failovers after a damaged line are dropped, but remain in the node's
+            // log.
         }
         return found;
     }

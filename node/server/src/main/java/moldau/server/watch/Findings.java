@@ -21,8 +21,8 @@ import moldau.server.watch.Observation.MissingReplicas;
 import moldau.status.GroupSurvey;
 import moldau.status.Warning;
 
-/// The conditions of the rules, and the little of the past that they need. Each is easier to stay in than to get
-/// into, so that a figure near a limit does not begin and end a warning by turns. No I/O.
+/// Evaluates the warning rules, and keeps the short history that they need. The thresholds have hysteresis, so that a
+/// value near a limit does not make a warning flap. No I/O.
 final class Findings {
     private static final long MINUTE_MS = 60_000;
     private static final long HOUR_MS = 60 * MINUTE_MS;
@@ -30,13 +30,14 @@ final class Findings {
     private static final long GROUP_TREND_MS = 5 * MINUTE_MS;
     private static final long LATE_MS = MINUTE_MS;
     private static final long LOSS_MS = 6 * HOUR_MS;
-    /// Retention frees room by leaps, so a disk is watched for long; and what filled it may be over, so also lately.
+    /// Disk growth is measured over an hour, because retention frees space in steps. It is also measured over the last
+    /// ten minutes, because the growth may have stopped.
     private static final long DISK_TREND_MS = HOUR_MS;
     private static final long DISK_LATELY_MS = 10 * MINUTE_MS;
     private static final long FULL_BYTES = 1_000_000_000;
     private static final long CERTIFICATE_MS = 14 * DAY_MS;
 
-    /// @param isUnknown whether this look says nothing of a warning, neither that it holds nor that it does not
+    /// @param isUnknown tests whether this observation lacks the data to confirm or clear a warning
     record Verdict(List<Warning> found, Predicate<Warning> isUnknown) {}
 
     private record Past(long atMs, long amount, long leftMs) {}
@@ -46,7 +47,7 @@ final class Findings {
     private final Map<String, ArrayDeque<Past>> groups = new HashMap<>();
     private final Map<String, ArrayDeque<Past>> disks = new HashMap<>();
 
-    /// @param diskHours before a disk is full
+    /// @param diskHours how many hours before a disk is full its warning begins
     Findings(int node, int diskHours) {
         this.node = node;
         this.diskMs = diskHours * HOUR_MS;
@@ -112,7 +113,8 @@ final class Findings {
                     + (grown > 0 ? ": " + number(grown) + " more than " + span(nowMs - first.atMs) + " ago." : ".")
                     + nobody));
         }
-        // A topic that keeps little has always little left, even for who keeps up: half of it must be used up.
+        // With a short retention, even a consumer that keeps up has little time left. So its lag must also exceed half
+        // of the retention.
         long nearMs = Math.min(LOSS_MS, it.behindMs());
         boolean isOvertaken = open.contains(id(WarningRule.RETENTION_OVERTAKES, it.group(), Warning.CLUSTER))
                 ? it.leftMs() < 2 * nearMs
@@ -141,7 +143,8 @@ final class Findings {
             unmeasured.add(id);
         } else {
             double perMs = Math.min(filling(trend.getFirst(), trend.getLast()), filling(lately, trend.getLast()));
-            // Ten minutes say little of half a day: who has watched for less than the hour looks less far ahead.
+            // A short trend is unreliable, so with less than an hour of samples the forecast reaches proportionally
+            // less far.
             double reach = open.contains(id) ? slack : (double) (nowMs - trend.getFirst().atMs) / DISK_TREND_MS;
             if (perMs <= 0 || it.freeBytes() / perMs >= reach * diskMs) return;
             to.add(warning(WarningRule.DISK_FILLS, it.directory(), it.node(),

@@ -35,8 +35,8 @@ import moldau.wire.message.DescribeLogDirsResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gathers an [Observation]. What takes questions to brokers is left unknown where they are slow, and a lone node
-/// without groups asks none.
+/// Gathers an [Observation]. Values that need requests to brokers stay unknown if those are slow. A single node without
+/// groups sends no requests.
 final class Lookout implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lookout.class);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
@@ -102,7 +102,7 @@ final class Lookout implements AutoCloseable {
     private Fares groups(Admin admin, TopicImage offsets, List<Integer> brokers) {
         if (offsets == null) return Fares.NONE;
         Fares groups = survey.look(admin, brokers);
-        // Groups whose coordinator is away are in nobody's list.
+        // The list of groups is incomplete if a partition of the offsets topic has no leader.
         boolean isWhole = groups.isWhole();
         for (int i = 0; i < offsets.partitionCount(); i++) isWhole &= offsets.partition(i).hasLeader();
         return new Fares(groups.all(), isWhole);
@@ -144,7 +144,7 @@ final class Lookout implements AutoCloseable {
         return disks;
     }
 
-    /// A replica that is being added is not missed.
+    /// Counts the under-replicated partitions, ignoring replicas that a reassignment is adding.
     private static MissingReplicas missing(ClusterImage image) {
         int partitions = 0;
         int leaderless = 0;

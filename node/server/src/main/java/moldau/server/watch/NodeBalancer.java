@@ -129,7 +129,7 @@ public final class NodeBalancer implements AutoCloseable {
         return value != null ? value : node.settings().settings().given().get(key);
     }
 
-    /// Throttles and removals are brought to their end in every mode.
+    /// Whether moves, throttles or broker removals are unfinished. They are completed even if the balancer is off.
     private boolean hasLeftovers(ClusterImage image, BalancePolicy policy) {
         return balancer.isBusy() || image.config(ConfigResource.ALL_BROKERS).has(MoveThrottles.OWN_RATE)
                 || !policy.removed().isEmpty()

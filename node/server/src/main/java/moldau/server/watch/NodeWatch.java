@@ -49,7 +49,7 @@ public final class NodeWatch implements AutoCloseable {
     private static final Metric TOTAL = Metric.attribute(
             "moldau", "", "disk_total_bytes", "Total bytes on the disk of a log directory");
 
-    /// What other threads are shown of the last look.
+    /// The result of the latest check, published for other threads.
     private record Seen(long atMs, List<Warning> holding, List<Warning> ours, List<Observation.DiskRoom> disks) {}
 
     private final Node node;
@@ -69,7 +69,7 @@ public final class NodeWatch implements AutoCloseable {
     /// Warnings go on while the history fails, and the other way round.
     private final JobGuard warningsGuard;
     private final JobGuard historyGuard;
-    /// Null before the first look, so that a start waits for no file.
+    /// Null before the first check, so that the startup does not wait for the warnings file to be read.
     private OpenWarnings warnings;
     private Set<String> savedIds;
     /// The files whose last write failed.
@@ -105,14 +105,14 @@ public final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// Before the node starts.
+    /// Validates the warning settings before the node starts.
     ///
-    /// @throws moldau.broker.config.SettingsRefused if warnings would go nowhere, or a rule is misspelt
+    /// @throws moldau.broker.config.SettingsRefused if their URL or topic is invalid, or a rule is misspelled
     public static void check(NodeSettings node) {
         WarningSettings.of(node.settings());
     }
 
-    /// Has the warnings, the metrics and the console report on a schedule. Before [#start].
+    /// Includes the backup schedule in warnings, metrics and the console. Call it before [#start].
     public void backups(BackupSchedule schedule) {
         backups = schedule;
     }
@@ -122,7 +122,8 @@ public final class NodeWatch implements AutoCloseable {
         return backups == null ? Map.of() : backups.status().json();
     }
 
-    /// Starts the balancer, and watches unless the node is one that nobody can ask and that has nobody to tell.
+    /// Starts the balancer. Starts the periodic checks too, unless there is neither an HTTP listener nor a destination
+    /// for warnings.
     public NodeWatch start() {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
@@ -132,7 +133,8 @@ public final class NodeWatch implements AutoCloseable {
         return this;
     }
 
-    /// Just after a slot of the clock has ended: a timer may be a little early.
+    /// Returns the time until just after the current history interval ends. The margin allows for a timer that fires
+    /// early.
     private static long untilNextLookMs() {
         return NodeHistory.STEP_MS - System.currentTimeMillis() % NodeHistory.STEP_MS + 50;
     }
@@ -196,7 +198,8 @@ public final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// Null before the first look, and where a disk that hangs holds up the next.
+    /// Returns the latest result; null before the first check, or if it is stale, as when a hung disk blocks the
+    /// checks.
     private Seen recent() {
         Seen last = seen;
         return last != null && System.currentTimeMillis() - last.atMs < 6 * NodeHistory.STEP_MS ? last : null;
@@ -210,7 +213,7 @@ public final class NodeWatch implements AutoCloseable {
                 balancer::view, failovers::all);
     }
 
-    /// As of the last look.
+    /// Reports the metrics as of the latest check.
     public void tell(Readings to) {
         balancer.tell(to);
         if (backups != null) backups.tell(to);
@@ -226,7 +229,7 @@ public final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /// A look that is under way writes nothing any more, or is waited for a moment.
+    /// Stops watching. A check in progress skips its writes, or gets a moment to finish them.
     @Override
     public void close() {
         lookout.close();

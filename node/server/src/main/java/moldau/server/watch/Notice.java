@@ -7,7 +7,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// That a warning has begun, or is over.
+/// A notification that a warning has begun or is resolved.
 record Notice(Warning warning, boolean isEnd, long atMs) {
     String text() {
         return isEnd ? "Resolved: " + warning.title() + "." : warning.title() + ". " + warning.detail();
@@ -47,7 +47,7 @@ record Notice(Warning warning, boolean isEnd, long atMs) {
         return bytes.toByteArray();
     }
 
-    /// As it is sent. Chats show `text`, and pass over the rest.
+    /// The JSON payload for a webhook or topic. Chat services show the field `text` and ignore the others.
     byte[] json(String cluster, int sender) {
         var bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), bytes)) {

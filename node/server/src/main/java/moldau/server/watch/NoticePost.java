@@ -20,17 +20,18 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes notices to one receiver, in their order, and tries again for as long as that is away. Nobody waits for it.
+/// Delivers notices to one webhook or topic, in order and in the background. It retries for as long as the receiver is
+/// unavailable.
 final class NoticePost implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NoticePost.class);
-    /// Past it the oldest are dropped.
+    /// The queue's capacity. When it is full, the oldest notices are dropped.
     private static final int WAITING_MAX = 1_000;
     private static final int PATIENCE_MS = 10_000;
     private static final long PAUSE_FIRST_MS = 500;
     private static final long PAUSE_MAX_MS = 60_000;
 
     private interface Receiver {
-        /// Returns when there is no sense in sending it again.
+        /// Sends a notice. It returns after success or a permanent rejection, and throws if a retry may help.
         void take(Letter letter) throws IOException, InterruptedException, ExecutionException;
     }
 

@@ -7,12 +7,12 @@ import moldau.broker.share.QueueRoom;
 import moldau.status.GroupSurvey;
 import moldau.wire.mirror.MirrorReport;
 
-/// What one look of a node found, as far as rules ask for it.
+/// The input of the warning rules from one periodic check.
 ///
 /// @param inCharge see [moldau.state.cluster.ClusterImage#brokerInCharge]
 /// @param replicas null if they are not known
-/// @param disks of this node, and of those other brokers that answered
-/// @param certificateSeconds until that of each listener of this node ends
+/// @param disks of this node, and of the other brokers that responded
+/// @param certificateSeconds the time until the certificate of each local listener expires
 /// @param queues the share partitions of this node that hold back records
 record Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
         Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {
@@ -22,8 +22,8 @@ record Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurve
         this(atMs, inCharge, replicas, groups, disks, certificateSeconds, queues, MirrorReport.EMPTY);
     }
 
-    /// @param partitions that miss a replica, those without a leader too
-    /// @param nodes where they miss it
+    /// @param partitions the number of under-replicated partitions, including leaderless ones
+    /// @param nodes the brokers whose replicas are out of sync
     record MissingReplicas(int partitions, int leaderless, SortedSet<Integer> nodes) {}
 
     record DiskRoom(int node, String directory, long freeBytes, long totalBytes) {}

@@ -10,12 +10,13 @@ import java.util.stream.Collectors;
 import moldau.state.cluster.ClusterImage;
 import moldau.status.Warning;
 
-/// When warnings begin and end, and which of that this node is to tell. Every broker keeps track of all; a node tells
-/// its own matters, and the broker in charge those of the cluster. No I/O.
+/// Tracks when warnings begin and end, and decides which notices this node sends. Every broker tracks all warnings.
+/// Each node sends those about itself, and [ClusterImage#brokerInCharge] sends those about the cluster. No I/O.
 final class OpenWarnings {
     /// A warning ends when its condition has not held for so long.
     static final long CALM_MS = 5 * 60_000;
-    /// A broker in charge that was killed is taken for alive for a while. The next one tells what it missed then.
+    /// How long unsent notices are kept. If the broker in charge dies, it counts as alive for a while, and its
+    /// successor then sends the notices of that time.
     private static final long HANDOVER_MS = 30_000;
 
     private static final class Tracked {
@@ -36,15 +37,15 @@ final class OpenWarnings {
     private final List<Notice> untold = new ArrayList<>();
     private int inCharge = ClusterImage.NO_BROKER;
 
-    /// @param open when the node ran last
+    /// @param open the warnings that were active when the node last ran
     OpenWarnings(int node, List<Warning> open, long nowMs) {
         this.node = node;
         for (Warning each : open) tracked.put(each.id(), new Tracked(each, true, nowMs));
     }
 
-    /// @return what this node is to tell
+    /// @return the notices that this node must send
     List<Notice> next(Findings.Verdict verdict, int inChargeNow, long nowMs) {
-        // Where it is not known who speaks, the one goes on who did.
+        // If the broker in charge is unknown, the previous one keeps sending the cluster's warnings.
         if (inChargeNow != ClusterImage.NO_BROKER) inCharge = inChargeNow;
         untold.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
         for (Tracked each : tracked.values()) each.holds = false;
@@ -70,12 +71,12 @@ final class OpenWarnings {
         return ours;
     }
 
-    /// Whether this node is the one to tell of it.
+    /// Whether this node is responsible for reporting the warning.
     boolean isOurs(Warning warning) {
         return (warning.node() == Warning.CLUSTER ? inCharge : warning.node()) == node;
     }
 
-    /// Those that have begun and not ended, the gravest first.
+    /// The active warnings, the most severe first.
     List<Warning> open() {
         return tracked.values().stream().filter(each -> each.isOpen).map(each -> each.warning)
                 .sorted(Comparator.comparing((Warning each) -> WarningRule.of(each.rule())).thenComparing(Warning::id))
@@ -86,7 +87,8 @@ final class OpenWarnings {
         return open().stream().map(Warning::id).collect(Collectors.toSet());
     }
 
-    /// Those of them that were true at the last look: a page does not say what is about to be over.
+    /// The active warnings whose condition held at the latest check. The console hides those that are about to be
+    /// resolved.
     List<Warning> holding() {
         return open().stream().filter(each -> tracked.get(each.id()).holds).toList();
     }

@@ -14,7 +14,7 @@ import moldau.history.Measured;
 import moldau.history.NodeHistory;
 import moldau.status.GroupSurvey;
 
-/// Makes the sample of what happened between two looks.
+/// Computes the history sample for the interval between two periodic checks.
 final class Sampler {
     private static final Map<Measure, String> COUNTS = Map.of(Measure.RECORDS_IN, "MessagesInPerSec",
             Measure.BYTES_IN, "BytesInPerSec", Measure.BYTES_OUT, "BytesOutPerSec");
@@ -32,7 +32,7 @@ final class Sampler {
         var sample = new HistorySample((seen.atMs() / NodeHistory.STEP_MS - 1) * NodeHistory.STEP_MS);
         if (glance.partitions() != null) sizes(glance.partitions(), sample);
         long sinceMs = seen.atMs() - beforeMs;
-        // A node that was held up, or whose clock jumped, does not know when things happened.
+        // Rates are left out after a pause or a clock jump, because they cannot be attributed to this interval.
         boolean isInStep = before != null && sinceMs > NodeHistory.STEP_MS / 2 && sinceMs < 2 * NodeHistory.STEP_MS;
         if (isInStep && glance.partitions() != null) {
             rates(glance.counted(), sinceMs, sample);
@@ -79,7 +79,7 @@ final class Sampler {
         return readings.get(tags) instanceof Reading.Count(long count) ? count : 0;
     }
 
-    /// What 99 of 100 did not exceed; -1 if there was none.
+    /// Returns the p99 latency in milliseconds since the previous sample; -1 if there was no request.
     private double slowMs(Readings now, String name, String request) {
         Spread lately = spread(now, name, request).since(spread(before, name, request));
         return lately.count() == 0 ? -1 : lately.quantile(0.99) / 1e6;

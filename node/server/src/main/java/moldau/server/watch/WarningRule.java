@@ -31,7 +31,8 @@ enum WarningRule {
         this.holdMs = holdMs;
     }
 
-    /// For how long its condition holds before a warning begins. A restart of a broker or a reader takes less.
+    /// How long the condition must hold before the warning begins, so that a restart of a broker or consumer does not
+    /// trigger it.
     long holdMs() {
         return holdMs;
     }

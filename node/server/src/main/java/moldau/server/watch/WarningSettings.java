@@ -44,7 +44,7 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
             boolean isWeb = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
             if (isWeb && url.getHost() != null) return url;
         } catch (IllegalArgumentException _) {
-            // Its words would show the secret.
+            // The exception is dropped, because its message would quote the secret URL.
         }
         throw SettingsRefused.because(
                 MOLDAU_WARNINGS_URL.key() + " must be an HTTP or HTTPS URL, such as https://chat.example/hooks/abc");

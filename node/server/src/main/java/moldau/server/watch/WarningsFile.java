@@ -11,17 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.status.Warning;
 
-/// The warnings that are open, so that a node which starts again neither begins them twice nor forgets to end them.
-/// There is no file while there are none.
+/// Stores the active warnings, so that a restarted node neither raises them twice nor forgets to resolve them. The file
+/// exists only while there are warnings.
 ///
 /// ```text
-///   rule node since subject title      a line for each; the last two as in a web address
+///   rule node since subject title      a line for each; the last two are URL-encoded
 /// ```
 record WarningsFile(Path directory) {
     static final String NAME = "moldau.warnings";
     private static final int BYTES_MAX = 4 << 20;
 
-    /// What is damaged is left out: such a warning begins anew.
+    /// Reads the saved warnings. One that is lost to a damaged line is raised again as new.
     List<Warning> read() {
         var open = new ArrayList<Warning>();
         try (var in = Files.newInputStream(directory.resolve(NAME))) {
@@ -33,7 +33,7 @@ record WarningsFile(Path directory) {
                         Long.parseLong(words[2])));
             }
         } catch (IOException | IllegalArgumentException _) {
-            // Mostly there is none.
+            // Usually the file does not exist.
         }
         return open;
     }

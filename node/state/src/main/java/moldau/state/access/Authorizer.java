@@ -24,8 +24,7 @@ import moldau.wire.acl.ResourceType;
 /// @param superUsers principals, such as `User:admin`
 /// @param isOpen `allow.everyone.if.no.acl.found`
 public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
-    /// A name that stands for any: who may use a resource of this name without a rule of its own may
-    /// use all.
+    /// An arbitrary resource name, used to test whether a principal may access resources that have no ACL of their own.
     private static final String ANY_NAME = "hardcode";
 
     public boolean allows(Whom whom, AclOperation operation, ResourceType type, String name) {
@@ -63,7 +62,8 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
         }
     }
 
-    /// Who may change or use something may also look at it; who may not, may still do so.
+    /// Whether an ACL's operation covers the requested one. ALLOW for READ, WRITE, DELETE or ALTER implies DESCRIBE,
+    /// and for ALTER_CONFIGS implies DESCRIBE_CONFIGS. DENY implies nothing.
     private static boolean covers(AclOperation given, AclOperation asked, boolean denies) {
         if (given == AclOperation.ALL || given == asked) return true;
         if (denies) return false;
@@ -77,8 +77,8 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
         };
     }
 
-    /// Whether there could be a resource of a type that may be used so (KIP-679): one that is allowed and
-    /// not denied as a whole.
+    /// Whether the operation is allowed on at least one resource of the type (KIP-679): some pattern is allowed, and
+    /// not fully covered by a DENY.
     public boolean allowsAny(Whom whom, AclOperation operation, ResourceType type) {
         if (allows(whom, operation, type, ANY_NAME)) return true;
         var allowed = new ArrayList<Acl>();

@@ -2,7 +2,7 @@ package moldau.state.access;
 
 import moldau.state.cluster.Acl;
 
-/// Whether somebody may do something, and by which rule.
+/// An authorization decision, with the ACL that caused it.
 ///
 /// @param acl null unless [Reason#RULE]
 public record Verdict(boolean isAllowed, Reason reason, Acl acl) {

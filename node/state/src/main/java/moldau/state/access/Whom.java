@@ -3,10 +3,10 @@ package moldau.state.access;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.HostRange;
 
-/// Whom a decision is about: rules name a principal or one of its groups, and where it is.
+/// The client that is being authorized: its principal, host and groups, against which ACLs are matched.
 ///
 /// @param principal type and name, such as `User:alice`
-/// @param host its address, as sockets write it
+/// @param host its IP address as text
 public record Whom(String principal, String host, UserGroups groups) {
     private static final String ANYBODY = "User:*";
 

@@ -1,2 +1,2 @@
-/// Who may do what: access rules of the cluster's image, applied. Read `Authorizer` first.
+/// Authorization with the ACLs of the metadata image. Read `Authorizer` first.
 package moldau.state.access;

@@ -19,10 +19,10 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.RemoveAccessControlEntryRecord;
 
-/// CreateAcls and DeleteAcls (KIP-140). Whoever asks for a rule that is there already gets what was
-/// asked for, without another record.
+/// Handles CreateAcls and DeleteAcls (KIP-140). Creating an ACL that exists succeeds without writing a record.
 final class AclChange {
-    /// Of one request, as in Kafka: one batch of the log, so that all are there or none.
+    /// The most ACL changes per request. As in Kafka, they must fit into one batch of the metadata log, so that they
+    /// are atomic.
     private static final int CHANGES_MAX = Batches.RECORDS_MAX;
 
     private final Scene scene;

@@ -10,9 +10,9 @@ import moldau.wire.message.DeleteAclsRequest;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 
-/// Which access rules are meant (KIP-140, KIP-290). What is null, or ANY, may be anything.
+/// A filter for ACLs (KIP-140, KIP-290). A field that is null or ANY matches everything.
 ///
-/// @param patternType MATCH means all that concern the resource of that name, however they name it
+/// @param patternType MATCH selects every ACL that applies to the named resource: literal, wildcard or prefixed
 public record AclFilter(
         ResourceType resourceType, String resourceName, PatternType patternType, String principal, String host,
         AclOperation operation, AclPermission permission) {
@@ -53,7 +53,7 @@ public record AclFilter(
         return DescribeAclsResponse.DEFAULT.withResources(resources);
     }
 
-    /// What is wrong with it: words of a later version, which might mean anything.
+    /// Rejects a filter with an unknown code, which may come from a later version and could mean anything.
     Problem check() {
         if (resourceType == ResourceType.UNKNOWN || patternType == PatternType.UNKNOWN) {
             return new Problem(Errors.INVALID_REQUEST, "Unknown patternFilter.");

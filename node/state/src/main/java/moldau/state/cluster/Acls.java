@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import moldau.wire.Uuid;
 import moldau.wire.acl.ResourceType;
 
-/// All access rules: by id, as the log knows them, and by what they are about, as whoever decides
-/// looks for them. Immutable; sets that follow one another share what they have in common.
+/// All ACLs, indexed by id for the metadata log and by resource pattern for authorization. It is immutable, and
+/// successive versions share their structure.
 public final class Acls {
     public static final Acls NONE = new Acls(Sorted.empty(), Sorted.empty());
 
@@ -21,7 +21,7 @@ public final class Acls {
         this.byPattern = byPattern;
     }
 
-    /// Rules that somebody told us, without the ids they have in the log.
+    /// Creates a set from ACLs whose ids in the metadata log are unknown. They get made-up ids.
     public static Acls of(List<Acl> rules) {
         Acls acls = NONE;
         for (Acl each : rules) acls = acls.with(new Uuid(0, acls.size()), each);
@@ -36,7 +36,7 @@ public final class Acls {
         return byId.has(id);
     }
 
-    /// Whether there is a rule that says the same.
+    /// Whether an identical ACL exists.
     boolean has(Acl acl) {
         List<Acl> same = byPattern.get(acl.pattern());
         return same != null && same.contains(acl);
@@ -63,7 +63,7 @@ public final class Acls {
         byId.each(to);
     }
 
-    /// All rules, those about the same thing together.
+    /// Visits all ACLs, grouped by resource pattern.
     public void eachPattern(BiConsumer<? super Acl.Pattern, ? super List<Acl>> to) {
         byPattern.each(to);
     }
@@ -73,17 +73,15 @@ public final class Acls {
         return found == null ? List.of() : found;
     }
 
-    /// Every rule that concerns a resource: those of its name, of all names, and of what its name
-    /// begins with.
+    /// Visits every ACL that applies to a resource: literal, wildcard and prefixed ones.
     public void concerning(ResourceType type, String name, Consumer<Acl> to) {
         about(Acl.Pattern.literal(type, name)).forEach(to);
         if (!name.equals(Acl.ANY)) about(Acl.Pattern.literal(type, Acl.ANY)).forEach(to);
         prefixes(type, name, to);
     }
 
-    /// From the longest to the shortest. Between two of them lie patterns that begin otherwise; they are
-    /// passed over at once, for what is before them in order and fits can only be as long as what they
-    /// have in common with the name.
+    /// Visits the prefixed ACLs that match the name, longest prefix first. At a pattern that does not match, the search
+    /// jumps to its common prefix with the name, because no earlier match can be longer than that.
     private void prefixes(ResourceType type, String name, Consumer<Acl> to) {
         Acl.Pattern upTo = Acl.Pattern.prefixed(type, name);
         about(upTo).forEach(to);

@@ -6,11 +6,12 @@ import java.util.function.IntPredicate;
 import moldau.state.Machine;
 import moldau.wire.record.MetadataRecord;
 
-/// The periodic election of preferred leaders. It moves most partitions at once, but asks the leaders of
-/// [PinnedPartitions] to hand them back.
+/// The periodic preferred leader election. It moves most partitions at once, but first asks the leaders of
+/// [PinnedPartitions] to release them.
 ///
-/// What has not been handed back in time is moved all the same, as Apache Kafka does. The exception is a partition of a
-/// former suspect: Apache Kafka would never have moved that one, so its return must cost no record.
+/// A partition that is not released in time is moved anyway, as in Apache Kafka. The exception is one whose preferred
+/// leader was recently a suspect of fast failover: Apache Kafka would never have moved it away, so moving it back must
+/// not lose a record.
 final class Handbacks {
     private static final long ASKING_MS = 10_000;
 

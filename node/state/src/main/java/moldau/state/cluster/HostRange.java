@@ -4,7 +4,7 @@ import moldau.base.Addresses;
 
 /// A network as access rules write it since Kafka 4.4 (CIDR): `10.1.0.0/16`, `2001:db8::/32`.
 public record HostRange(byte[] network, int bits) {
-    /// @return null if the text is none
+    /// @return null if the text is not in CIDR notation
     public static HostRange of(String text) {
         int slash = text.indexOf('/');
         if (slash < 0 || !text.substring(slash + 1).matches("\\d{1,3}") || text.indexOf('%') >= 0) return null;
@@ -13,7 +13,7 @@ public record HostRange(byte[] network, int bits) {
         return network == null || bits > network.length * Byte.SIZE ? null : new HostRange(network, bits);
     }
 
-    /// @param host an address as sockets write it; what is none is in no network
+    /// @param host an IP address as text; an invalid one matches no network
     public boolean has(String host) {
         byte[] address = Addresses.bytes(host);
         if (address == null || address.length != network.length) return false;

@@ -88,7 +88,7 @@ public final class KeptTopics {
         return all;
     }
 
-    /// The oldest of `all`, which have to go so that the others are within [#TOPICS_MAX] and [#PARTITIONS_MAX].
+    /// Returns the oldest topics of `all` that must be purged to stay within [#TOPICS_MAX] and [#PARTITIONS_MAX].
     public static List<KeptTopic> surplus(List<KeptTopic> all) {
         long partitions = all.stream().mapToLong(KeptTopic::partitionCount).sum();
         int count = 0;

@@ -43,7 +43,7 @@ public final class LogComparison {
     private long nowMs;
     private long prunedMs;
 
-    /// Hears what operators should know.
+    /// Receives the waits and elections that operators should know about.
     public interface Listener {
         /// @param remainingMs -1 if only those brokers or an unclean election can end the wait
         default void waits(String partition, Ids brokers, long remainingMs) {}
@@ -129,7 +129,7 @@ public final class LogComparison {
                 && partition.leaderEpoch() == leaderEpoch && appliesTo(image, partition);
     }
 
-    /// One look at a partition without a leader.
+    /// One attempt to elect a leader for a leaderless partition.
     private final class Election {
         final Scene scene;
         final TopicImage topic;
@@ -153,7 +153,8 @@ public final class LogComparison {
             waitMs = scene.brokerConfig(WAIT_SETTING) instanceof String it ? Long.parseLong(it) : WAIT_MS_DEFAULT;
         }
 
-        /// A broker that has restarted since its report may have lost more.
+        /// Returns the log reports from current broker epochs. A broker that has restarted since its report may have
+        /// lost more records.
         ReplicaLogs logs() {
             var current = new TreeMap<Integer, AssignReplicasToDirsRequest.LogReport>();
             round.reports.forEach((broker, report) -> {
@@ -164,7 +165,8 @@ public final class LogComparison {
             return new ReplicaLogs(current, lastLeader);
         }
 
-        /// The election of a replica that is being added can end its reassignment, and delete a log that nobody saw.
+        /// Returns the electable replicas. One that is being added counts only if it was the last leader or all have
+        /// reported: its election can complete the reassignment, and delete a log that was never compared.
         Ids candidates(ReplicaLogs logs) {
             return haveAllReported(logs) ? electable : electable.without(partition.adding().without(lastLeader));
         }

@@ -2,14 +2,15 @@ package moldau.state.cluster;
 
 import java.util.List;
 
-/// Says how many brokers may be suspects at once. If more look ill, the cause is probably an overload, to which each
-/// failover would add.
+/// Limits how many brokers fast failover may suspect at once. If more look unhealthy, the cause is probably an
+/// overload, which each failover would make worse.
 public final class Minority {
     private Minority() {}
 
-    /// Whether these are one broker, at most a third of all, or in one rack that has at most half of all.
+    /// Whether these brokers are within the limit: a single one, at most a third of all, or at most half of all in one
+    /// rack.
     ///
-    /// @param serving how many brokers there are
+    /// @param serving the number of brokers in the cluster
     public static boolean is(List<BrokerImage> ill, int serving) {
         if (ill.size() <= Math.max(1, serving / 3)) return true;
         String rack = ill.getFirst().rack();

@@ -6,8 +6,8 @@ import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Released;
 
-/// The partitions whose leaders hold on to them, for the time of one decision: their topic is among any broker's
-/// [LeaderPins], and the leader has not released them.
+/// The partitions whose leadership must not be moved in the current decision: their topic is in some broker's
+/// [LeaderPins], and their leader has not released them.
 final class PinnedPartitions implements PartitionFilter {
     private final ClusterImage image;
     private final BrokerHeartbeatRequest heartbeat;

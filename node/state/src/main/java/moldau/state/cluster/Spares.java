@@ -1,7 +1,8 @@
 package moldau.state.cluster;
 
-/// Says where a suspect can be done without. Suspicion must not cost durability, so a partition that it would leave
-/// with fewer than two in-sync replicas, or fewer than `min.insync.replicas`, waits for Kafka's timeouts.
+/// Decides which partitions can do without a suspected broker. Fast failover must not cost durability, so a partition
+/// that would be left with fewer than two in-sync replicas, or fewer than `min.insync.replicas`, waits for Kafka's
+/// usual timeouts.
 final class Spares {
     private static final int REPLICAS_MIN = 2;
 

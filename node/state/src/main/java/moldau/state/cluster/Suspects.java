@@ -13,7 +13,8 @@ import moldau.wire.message.BrokerHeartbeatResponse;
 import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 import moldau.wire.record.MetadataRecord;
 
-/// Takes failed brokers out before their session ends, and decides when they may come back.
+/// Fast failover in the controller: removes a broker that is suspected of failure from ISRs and leaderships before its
+/// session expires, and decides when it may return.
 ///
 /// ```
 ///             evidence               healthy for a time that           four times
@@ -31,13 +32,15 @@ final class Suspects {
     private static final long OUT_MS_MIN = 1_000;
     private static final int DOUBLINGS_MAX = 7;
     private static final int LEADERSHIP_FACTOR = 4;
-    /// Longer than the interval of preferred elections, each of which may bring a relapse.
+    /// How long a broker must be healthy before a new failure no longer counts as a relapse. It exceeds the interval of
+    /// preferred elections, each of which may cause one.
     private static final long FORGIVEN_MS = 30 * 60_000;
     /// A failover adds load for about this long, and so counts against the next one.
     private static final long AFTERMATH_MS = 10_000;
-    /// An overload makes one broker after the other complain about itself, each when the one before is back.
+    /// How long a failover that an overload may have caused counts against the next. Under overload, brokers report
+    /// themselves as slow one after the other, each when the previous one is back.
     private static final long OVERLOAD_MS = 120_000;
-    /// A leader's writes have been late for longer than this when it begins to complain.
+    /// A leader's writes have been late for longer than this by the time that it reports itself as slow.
     private static final long BEFORE_COMPLAINT_MS = 1_000;
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
@@ -60,7 +63,7 @@ final class Suspects {
             return OUT_MS_MIN << Math.min(relapses, DOUBLINGS_MAX);
         }
 
-        /// Whether this broker's failover counts towards a wave with that of another broker for `next`.
+        /// Whether this broker's recent failover counts against the limit when another broker shows the symptom `next`.
         boolean weighsOn(Symptom next, long nowMs) {
             boolean mayBeOverload = symptom != Symptom.DEAD && next != Symptom.DEAD
                     && (symptom != Symptom.SILENT || next != Symptom.SILENT);
@@ -84,7 +87,7 @@ final class Suspects {
         if (suspects.get(broker) instanceof Suspect it && it.epoch != epoch) suspects.remove(broker);
     }
 
-    /// Since when the broker has been out, or -1 if it is not.
+    /// When fast failover took the broker out of its ISRs; -1 if it is not out.
     long outSinceMs(int broker) {
         return isOut(broker) ? suspects.get(broker).outSinceMs : -1;
     }
@@ -112,9 +115,10 @@ final class Suspects {
         return handbacks.deadlineMs();
     }
 
-    /// Decides on a heartbeat together with its observations.
+    /// Handles a broker heartbeat, including its health observations, and evicts a broker that they show to have
+    /// failed.
     ///
-    /// @param ordinary decides as Kafka's rules do
+    /// @param ordinary handles the heartbeat by Kafka's usual rules
     Decision<MetadataRecord, BrokerHeartbeatResponse> heartbeat(
             Scene scene, BrokerHeartbeatRequest request, long nowMs,
             Function<BrokerHeartbeatRequest, Decision<MetadataRecord, BrokerHeartbeatResponse>> ordinary) {
@@ -133,7 +137,7 @@ final class Suspects {
                 .withWantsConfirmation(isUnconfirmed || !records.isEmpty())
                 .withHandOver(toHandOver(scene, sender, request, nowMs));
         records.addAll(decision.records());
-        // An eviction is worked out for the image as it is, and would not fit behind other records.
+        // An eviction is computed from the current image, so it cannot follow other records that are not yet applied.
         if (!records.isEmpty()) return Decision.of(records, answer);
         for (var each : testimonies.confirmedBy(sender)) {
             var eviction = evict(scene, scene.image().broker(each.brokerId()), pinned, answer, nowMs);
@@ -154,7 +158,8 @@ final class Suspects {
         if (!hasFailed && !handbacks.isAsking()) return List.of();
         PartitionFilter wanted = !hasFailed ? handbacks::isDue
                 : (topic, index) -> Spares.in(scene, topic, topic.partition(index), leader.id());
-        // What only others have pinned stays, because this leader cannot know whether it takes writes with `acks=0`.
+        // Topics that only other brokers have pinned are not requested, because this leader cannot know whether they
+        // get writes with `acks=0`.
         LeaderPins own = LeaderPins.of(scene.image(), leader.id());
         return ledBy(leader).and((topic, _) -> own.has(topic.id())).and(wanted).list(scene.image(), Wanted::new);
     }
@@ -179,7 +184,8 @@ final class Suspects {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
         Evidence evidence = testimonies.against(broker, scene.image(), nowMs);
         if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
-        // A healthy leader complains too if its followers have died, and they must not be given its partitions.
+        // A healthy leader also reports itself as slow if its followers have died, and they must not get its
+        // partitions.
         boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER
                 && !leases.areAllHeardSince(scene.image(), nowMs - evidence.forMs() - BEFORE_COMPLAINT_MS);
         return mayBeLastAlive ? null : evidence;
@@ -232,8 +238,8 @@ final class Suspects {
         it.healthySinceMs = Long.MAX_VALUE;
     }
 
-    /// Whether more than a third of the brokers, and more than one rack, would be suspects. Overload looks like that,
-    /// and each failover would add to it. Overload closes no listener, so lateness does not count against a death.
+    /// Whether suspecting this broker would exceed the [Minority] limit, which points to an overload. An overload
+    /// closes no listener, so brokers that are merely late do not block the failover of a dead one.
     private boolean isWave(BrokerImage accused, Evidence evidence, ClusterImage image, long nowMs) {
         var ill = new ArrayList<>(List.of(accused));
         int serving = 0;

@@ -23,7 +23,8 @@ public enum Symptom {
         return code;
     }
 
-    /// A symptom of a later release is a reason to hold still, and none to act.
+    /// Decodes a symptom. An unknown code from a later release becomes [#LATE], which can block a failover but never
+    /// cause one.
     public static Symptom of(byte code) {
         for (Symptom each : values()) if (each.code == code) return each;
         return LATE;

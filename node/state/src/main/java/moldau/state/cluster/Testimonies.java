@@ -10,10 +10,11 @@ import moldau.base.Saturating;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 
-/// What brokers have said of each other and of themselves in their latest heartbeats, and what that proves.
+/// The health observations that brokers sent about each other and themselves in their latest heartbeats, and the
+/// failures that these prove.
 ///
-/// An observation counts when two heartbeats in a row have it. The second was sent after the controller had answered
-/// the first, so nothing counts that has waited in a socket while the controller was paused.
+/// An observation is confirmed when two consecutive heartbeats carry it. The second was sent after the controller
+/// responded to the first, so a stale report that sat in a socket during a controller pause never counts.
 final class Testimonies {
     /// A new controller expects every broker's first heartbeat within Kafka's interval and a second more.
     private static final int FIRST_HEARTBEAT_MS = 3_000;
@@ -32,7 +33,7 @@ final class Testimonies {
     /// @param forMs how long it has been so
     record Evidence(Symptom symptom, String text, long forMs) {}
 
-    /// @param isSuspect such a broker is no witness against others
+    /// @param isSuspect tests for suspected brokers, whose reports about others are ignored
     Testimonies(IntPredicate isSuspect) {
         this.isSuspect = isSuspect;
     }
@@ -53,7 +54,7 @@ final class Testimonies {
         return confirmed.size() < grave.size();
     }
 
-    /// What counts of the heartbeat that was just heard.
+    /// The confirmed observations of the broker's latest heartbeat.
     List<Observation> confirmedBy(BrokerImage broker) {
         return latest.get(broker.id()).confirmed;
     }
@@ -63,7 +64,8 @@ final class Testimonies {
                 && one.symptom() == other.symptom();
     }
 
-    /// Returns null unless this life of the broker has been heard on time.
+    /// Returns the broker's latest report; null if there is none from its current epoch, or its next heartbeat is
+    /// overdue.
     private Testimony current(BrokerImage broker, long nowMs) {
         Testimony it = latest.get(broker.id());
         return it != null && it.epoch == broker.epoch() && nowMs <= it.dueMs ? it : null;
@@ -74,8 +76,8 @@ final class Testimonies {
         return nowMs > (it != null && it.epoch == broker.epoch() ? it.dueMs : begunMs + FIRST_HEARTBEAT_MS);
     }
 
-    /// Returns null unless the broker says itself that it has failed, or two witnesses do. The controller is one of
-    /// them if it misses the broker's heartbeats while it hears those of two others.
+    /// Returns evidence that the broker has failed, or null. That takes its own report or two witnesses. The controller
+    /// counts as one witness if it misses the broker's heartbeats while it receives those of two others.
     Evidence against(BrokerImage broker, ClusterImage image, long nowMs) {
         if (current(broker, nowMs) instanceof Testimony own && about(broker, own.confirmed) instanceof Observation it) {
             return new Evidence(Symptom.of(it.symptom()), "it reported that " + it.detail(), it.forMs());
@@ -94,7 +96,8 @@ final class Testimonies {
         }
         boolean isMissed = accusers.size() == 1 && heard >= WITNESSES && isOverdue(broker, nowMs);
         if (accusers.size() < WITNESSES && !isMissed) return null;
-        // A busy event loop explains the silence, and the broker's own watch is more patient with that.
+        // The broker reports a delay of its own, which explains why it does not respond. Its own watchdog allows more
+        // time for that.
         if (!isDead && current(broker, nowMs) instanceof Testimony own && about(broker, own.all) != null) return null;
         String who = isMissed ? "broker " + accusers.getFirst() + ", and the controller missed its heartbeats"
                 : "brokers " + accusers.stream().map(String::valueOf).collect(Collectors.joining(" and "));
@@ -102,7 +105,7 @@ final class Testimonies {
                 : new Evidence(Symptom.SILENT, "it did not answer " + who, forMs);
     }
 
-    /// Whether anything at all is amiss with the broker, by the word of anybody but `accused`.
+    /// Whether the broker's heartbeat is overdue, or any witness other than `accused` reports a symptom of it.
     boolean isTroubled(BrokerImage broker, BrokerImage accused, ClusterImage image, long nowMs) {
         if (isOverdue(broker, nowMs)) return true;
         for (BrokerImage witness : witnesses(accused, image)) {

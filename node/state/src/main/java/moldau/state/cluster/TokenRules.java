@@ -6,14 +6,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import moldau.base.settings.Secret;
 
-/// What delegation tokens are made by.
+/// The settings for delegation tokens.
 ///
-/// @param secret `delegation.token.secret.key`; empty: there are none
-/// @param lifeMs after which a token cannot be renewed any more
-/// @param periodMs for which it is good until it is renewed
-/// @param forOthers whether there is somebody who decides who may have tokens of others: else nobody may
+/// @param secret `delegation.token.secret.key`; empty if tokens are disabled
+/// @param lifeMs the maximum lifetime, beyond which a token cannot be renewed
+/// @param periodMs how long a token is valid without a renewal
+/// @param forOthers whether an authorizer controls access to other users' tokens; without one, nobody has that access
 public record TokenRules(Secret secret, long lifeMs, long periodMs, boolean forOthers) {
-    /// There are no tokens.
+    /// Delegation tokens are disabled.
     public static final TokenRules OFF = new TokenRules(new Secret(""), 0, 0, false);
     private static final String HMAC = "HmacSHA512";
 
@@ -21,7 +21,7 @@ public record TokenRules(Secret secret, long lifeMs, long periodMs, boolean forO
         return secret.reveal().isEmpty();
     }
 
-    /// What the owner of a token knows, and the metadata does not hold.
+    /// Computes a token's HMAC, which is its password and is not stored in the metadata.
     public byte[] hmac(String tokenId) {
         try {
             Mac mac = Mac.getInstance(HMAC);

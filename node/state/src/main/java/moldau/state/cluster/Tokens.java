@@ -18,10 +18,10 @@ import moldau.wire.message.RenewDelegationTokenResponse;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.RemoveDelegationTokenRecord;
 
-/// Delegation tokens (KIP-48): by one somebody else acts for its owner, for a while and without the owner's
-/// credentials. Whoever has it proves it with an HMAC that is in no record.
+/// Creates, renews, expires and describes delegation tokens (KIP-48). A token lets its holder act as its owner for a
+/// limited time. The holder authenticates with an HMAC that no metadata record contains.
 ///
-/// Principals are texts as in records: `User:alice`.
+/// Principals are strings such as `User:alice`.
 public final class Tokens {
     private static final String USER = "User";
 
@@ -52,7 +52,8 @@ public final class Tokens {
                 .withPrincipalType(type(owner)).withPrincipalName(name(owner))
                 .withTokenRequesterPrincipalType(type(requester)).withTokenRequesterPrincipalName(name(requester));
         if (rules.areOff()) return Decision.answer(answer.withErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED));
-        // The right to is asked for before it comes here; without rules there is none.
+        // An authorizer has already checked the permission to create a token for another user. Without an authorizer,
+        // that is denied.
         if (!owner.equals(requester) && !rules.forOthers()) {
             return Decision.answer(answer.withErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED));
         }
@@ -66,7 +67,7 @@ public final class Tokens {
                 .withExpiryTimestampMs(token.expirationMs()).withMaxTimestampMs(maxMs));
     }
 
-    /// Tokens that are of no more use go when others come.
+    /// Returns the records that remove expired tokens. They are written whenever a token is created.
     private List<MetadataRecord> expired() {
         var records = new ArrayList<MetadataRecord>();
         image.tokens().each((id, token) -> {
@@ -128,8 +129,8 @@ public final class Tokens {
         return token.owner().equals(who) || token.requester().equals(who) || token.renewers().contains(who);
     }
 
-    /// The tokens of some owners or renewers that `who` may see: its own, and those it may renew. Where rules decide,
-    /// they take out of all what is not for `who`.
+    /// Handles DescribeDelegationToken. Without an authorizer, `who` sees only the tokens that it owns, requested or
+    /// may renew. With one, all matching tokens are returned, and are filtered by ACLs afterwards.
     public DescribeDelegationTokenResponse describe(DescribeDelegationTokenRequest request, String who) {
         if (rules.areOff()) {
             return DescribeDelegationTokenResponse.DEFAULT.withErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED);

@@ -8,7 +8,7 @@ import moldau.wire.message.AssignReplicasToDirsRequest;
 import moldau.wire.message.AssignReplicasToDirsResponse;
 import moldau.wire.record.MetadataRecord;
 
-/// Decides which deleted topics are kept, and takes what brokers report about them.
+/// Decides which deleted topics are kept for an undelete, and handles the brokers' reports about them.
 final class TopicKeeping {
     static final String HOURS = "moldau.topic.undelete.hours";
     private static final long HOUR_MS = 3_600_000;

@@ -69,7 +69,8 @@ final class TopicUndeletion {
         return Ids.of(present.has(was.leader()) ? was.leader() : present.get(0));
     }
 
-    /// A disk may have been changed while its broker was down.
+    /// Whether a restarted broker has yet to confirm that it still has its replicas. A disk may have been replaced
+    /// while it was down.
     private boolean isStillLooking(int broker) {
         return image.isActive(broker) && image.broker(broker).epoch() > topic.brokerEpochMax()
                 && !KeptTopics.isFound(image, topic.id(), broker);

@@ -3,26 +3,27 @@ package moldau.state.cluster;
 import java.util.List;
 import java.util.Map;
 
-/// Who has the last word on a change that the controller would make: the asker's quota, the operator's policies, the
-/// name service. Asked for each part of a request that has passed all other checks, also if the request only validates.
+/// The final check of a change that the controller is about to make: the client's mutation quota, the policy plug-ins
+/// and host name resolution. It runs for each part of a request that has passed all other checks, even with
+/// `validateOnly`.
 @FunctionalInterface
 public interface Vetting {
-    /// Objects to nothing.
+    /// Accepts every change.
     Vetting NONE = _ -> Problem.NONE;
 
     Problem vet(Change change);
 
     sealed interface Change {}
 
-    /// A topic would be made.
+    /// The creation of a topic.
     ///
-    /// @param assignments the brokers of each partition if the asker chose them; null if the controller did
-    /// @param configs its own
+    /// @param assignments the replicas of each partition if the client chose them; null if the controller did
+    /// @param configs the topic-level configs
     record OfTopic(
             String name, int partitions, short replication, List<List<Integer>> assignments,
             Map<String, String> configs) implements Change {}
 
-    /// So many partitions would be made or deleted.
+    /// The creation or deletion of this many partitions.
     record OfPartitions(int count) implements Change {}
 
     /// @param named the keys that the request names, with the values that they would have; null for none

@@ -41,7 +41,7 @@ final class GroupReplay {
         group.justDowngraded(isDowngrade);
     }
 
-    /// A group that is known by its offsets only gives way: its members were not there yet.
+    /// Applies a consumer group record. It replaces a simple group, which exists only through its committed offsets.
     void apply(GroupRecord.Consumer record) {
         endedConsumerGroup = GroupRecords.isTombstone(record) ? record.group() : null;
         ConsumerGroup group = groups.get(record.group(), ConsumerGroup.class);
@@ -84,7 +84,7 @@ final class GroupReplay {
         if (groups.get(id) == null) groups.put(new ClassicGroup(id));
     }
 
-    /// The last offset of the group is gone; so is a group that the log knows by nothing else.
+    /// Called when a group's last offset is removed. Removes an empty classic group that has no record of its own.
     void offsetsGone(String id) {
         ClassicGroup group = groups.get(id, ClassicGroup.class);
         if (group != null && group.isEmpty() && !group.isLogged()) groups.remove(id);

@@ -1,6 +1,6 @@
 package moldau.state.share;
 
-/// What a member says of the records `first` to `last`, inclusive.
+/// A member's acknowledgement of the offsets `first` to `last`, inclusive.
 public record Acknowledgement(long first, long last, Kind kind) {
     /// In the order of Kafka's codes.
     public enum Kind {

@@ -7,15 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import moldau.state.Machine;
 
-/// One member takes records of one share partition, in ascending order. Whoever has the log reads from
-/// [#nextOffset] and shows its batches one by one, until there is no next offset or no more log. It then
-/// calls [#takeUpcoming].
+/// Acquires records of one share partition for one fetch, in offset order. The caller reads the log from [#nextOffset]
+/// and offers its batches one by one, until there is no next offset or the log ends. It then calls [#takeUpcoming].
 public final class Acquisition {
     /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
     static final long WAIT_MS_MAX = 3_600_000;
     /// A due record for whose key there is no memory is tried again after so long.
     private static final long NO_MEMORY_MS = 1_000;
-    /// After so many records the event loop has to serve others.
+    /// The most records that one fetch examines, so that it does not hold the event loop for too long.
     private static final int EXAMINED_MAX = 65_536;
     /// In place of a due time: the record has not been dealt with, and reading ends before it.
     private static final long STOP = Long.MIN_VALUE;
@@ -38,11 +37,12 @@ public final class Acquisition {
     private long aheadOfCursor = SharePartition.NOTHING;
     private long count;
     private int examined;
-    /// Of the batch that is being offered, if its records are looked at one by one.
+    /// The number of offsets in the batch being offered, if its records are examined one by one.
     private long batchSize;
-    /// What is handed out for the first time and may still grow.
+    /// The current run of first-time deliveries, which the following offsets may extend.
     private OffsetRun lot;
-    /// Once suspects are taken, nothing else is: how often they have come back, and how many more may go.
+    /// A suspect is a record that has failed so often that it may be crashing consumers. A fetch that acquires suspects
+    /// takes nothing else. These are their delivery count, and how many more it may take.
     private int suspectDeliveries;
     private long suspectsLeft;
     /// The record that could not go out together with those before it.
@@ -103,9 +103,9 @@ public final class Acquisition {
         return ahead;
     }
 
-    /// The log's next batch is one that nobody is to get.
+    /// Skips the log's next batch, which must not be delivered to any member.
     public void pass(long last) {
-        // What lies before the next offset may be records that wait.
+        // Skip only from the next offset on, because earlier offsets may be delayed records.
         long next = nextOffset();
         if (next != SharePartition.NOTHING && next <= last) passOver(next, last);
     }
@@ -123,10 +123,10 @@ public final class Acquisition {
         return Machine.NEVER;
     }
 
-    /// The log's next batch that reaches [#nextOffset] has these offsets.
+    /// Offers the log's next batch, which must end at or after [#nextOffset].
     ///
-    /// @param records of the batch; asked only if [Scheduling#readsRecords]
-    /// @return whether the member gets any of them
+    /// @param records the batch's records; used only if [Scheduling#readsRecords]
+    /// @return whether the member acquires any of them
     public boolean offer(long first, long last, RecordTraits.Source records) {
         long next = nextOffset();
         assert next != SharePartition.NOTHING && next <= last : next + ", " + last;
@@ -149,10 +149,10 @@ public final class Acquisition {
         return count > before;
     }
 
-    /// The log's next batch is the marker of a transaction. The member gets it, as from Kafka, and calls it a gap. One
-    /// that comes back is passed over, so none reaches the limit of deliveries and becomes a dead letter.
+    /// Offers a transaction marker. As in Kafka, the member acquires it and acknowledges it as a gap. It is never
+    /// redelivered, so it cannot reach the delivery limit and become a dead letter.
     ///
-    /// @return whether the member gets it
+    /// @return whether the member acquires it
     public boolean offerMarker(long offset) {
         if (offset >= partition.end() && !rules.scheduling().readsRecords()) return offer(offset, offset, _ -> null);
         pass(offset);
@@ -235,8 +235,9 @@ public final class Acquisition {
         return rules.scheduling().isOrderedByKey() ? record.key() : RecordTraits.NO_KEY;
     }
 
-    /// Records that are due already are indexed too, because others may have been due for longer. At a limit, records
-    /// go out in the order of the log, which is what ends the limit.
+    /// Whether a record should be indexed in [UpcomingRecords]. Records that are already due are indexed too, because
+    /// others may have been due for longer. At a [QueueLimit], records are delivered in log order instead, which frees
+    /// the limit.
     private boolean isWorthAnEntry(RecordTraits record) {
         if (record.notBeforeMs() < 0 || record.isExpired() || record.dueInMs() >= WAIT_MS_MAX) return false;
         return !partition.isFull(record.offset(), rules) && (record.dueInMs() > 0 || partition.mayFinishAnywhere());
@@ -304,7 +305,8 @@ public final class Acquisition {
         return chosen;
     }
 
-    /// A record that has been delivered before is in memory, and waits there.
+    /// Redelivers, delays or gives up a record that was delivered before. Such a record waits in its run, and not in
+    /// the backlog.
     private void considerAgain(long offset, long key, boolean hasTurn, boolean isGivenUp, long dueMs) {
         partition.cutAt(offset + 1);
         OffsetRun run = partition.runFrom(offset);
@@ -315,8 +317,8 @@ public final class Acquisition {
         else if (hasTurn && run.dueMs == OffsetRun.AT_ONCE && partition.isReleaseWritten(run)) takeAgain(run, offset);
     }
 
-    /// The key of a record that is not due is kept only to save a search. Without memory, the key of a due record is
-    /// kept only if that record leaves at once.
+    /// Whether there is memory to track this record's key. For a record that is not due, that only saves a search. If
+    /// memory is short, the key of a due record is tracked only if the record can be delivered at once.
     private boolean mayLearnKeyOf(RecordTraits record, long readFrom) {
         long offset = record.offset();
         boolean isFirstOfKey = backlog.keys().knowsAllBefore(readFrom);
@@ -350,8 +352,10 @@ public final class Acquisition {
         }
     }
 
-    /// @param key of the only record, if that has the turn of its key
-    /// @return whether the member gets the records
+    /// Acquires records for their first delivery.
+    ///
+    /// @param key the key of a single record that is next in its key's order, or [RecordTraits#NO_KEY]
+    /// @return whether the member acquires the records
     private boolean takeNew(long first, long last, long key) {
         if (suspectDeliveries > 0) {
             refuse(first);
@@ -380,18 +384,18 @@ public final class Acquisition {
         isOver = true;
     }
 
-    /// What the member has got, ascending.
+    /// The acquired ranges, in offset order.
     public List<StateBatch> acquired() {
         return acquired;
     }
 
-    /// How many offsets that is.
+    /// The number of acquired offsets.
     public long count() {
         return count;
     }
 
-    /// Whether the member has got a suspect's last delivery. The fetch must then take nothing from other partitions:
-    /// a record of theirs that kills the worker would have this one given up.
+    /// Whether the member has acquired a repeatedly failing record for its last delivery. The fetch must then take
+    /// nothing from other partitions: if one of their records crashed the consumer, this one would wrongly be given up.
     public boolean isAlone() {
         return isAlone;
     }
@@ -401,7 +405,7 @@ public final class Acquisition {
         return examined;
     }
 
-    /// Whether any part of the log or any entry has been dealt with, or the log has been left to the next fetch.
+    /// Whether this fetch made progress in the log or in [UpcomingRecords], or left the log to the next fetch.
     public boolean hasMoved() {
         return cursor > began || hasUsedEntries || skipsLog;
     }

@@ -24,12 +24,13 @@ final class Backlog {
     private final UpcomingRecords upcoming;
     private long start;
     private long frontier;
-    /// The latest time that this has been told.
+    /// The latest time passed to [#advance].
     private long nowMs;
     private long sweepFrom;
     private boolean isFrontiersTurn;
     private boolean isEntriesTurn;
-    /// Where the pass goes on that indexes the next records; [OffsetSet#NO_MORE] between such passes.
+    /// The offset at which the scan that refills [UpcomingRecords] continues; [OffsetSet#NO_MORE] if none is in
+    /// progress.
     private long refillFrom = OffsetSet.NO_MORE;
 
     /// @param finished of the share partition, which keeps it up to date
@@ -78,7 +79,8 @@ final class Backlog {
         return offset - offset % STRETCH;
     }
 
-    /// Has an offset that was read before looked at again. Its neighbours come along, so that the ranges stay few.
+    /// Schedules an offset to be read again at `dueMs`. Its whole stretch is scheduled, which keeps the [DueIndex]
+    /// small.
     void readAgainAt(long offset, long dueMs) {
         assert offset < frontier : offset + " >= " + frontier;
         long from = stretchOf(offset);
@@ -90,8 +92,8 @@ final class Backlog {
         return frontier;
     }
 
-    /// The first offset from `from` on that may be due, or worth an entry; [OffsetSet#NO_MORE] if there is none.
-    /// Records beyond the horizon wait for the entries, also if they are due.
+    /// Returns the first offset from `from` on that may be due or should be indexed; [OffsetSet#NO_MORE] if there is
+    /// none. Records that had no room in [UpcomingRecords] wait for the indexed ones, even if they are due.
     long nextDue(long from) {
         if (upcoming.horizonMs() <= nowMs && !hasDueEntry() && upcoming.openHorizon()) refillFrom = 0;
         return Math.min(due.next(from, Math.min(nowMs, upcoming.horizonMs() - 1), finished), nextToIndex(from));
@@ -99,7 +101,7 @@ final class Backlog {
 
     private long nextToIndex(long from) {
         if (refillFrom == OffsetSet.NO_MORE) return OffsetSet.NO_MORE;
-        // Ranges that only wait for their hourly look are left alone.
+        // Skip ranges that are scheduled only for their hourly recheck (see Acquisition.WAIT_MS_MAX).
         long byMs = Math.min(nowMs + Acquisition.WAIT_MS_MAX / 2, upcoming.horizonMs() - 1);
         refillFrom = due.next(Math.max(refillFrom, start), byMs, finished);
         return refillFrom >= from ? refillFrom : due.next(from, byMs, finished);
@@ -128,7 +130,7 @@ final class Backlog {
         due.coarsen(finished, mayGrow);
     }
 
-    /// Has one offset that was read before looked at again at once.
+    /// Schedules an offset that was read before to be read again at once.
     void lookAgain(long offset) {
         if (offset < frontier) due.set(offset, offset + 1, nowMs);
     }
@@ -157,14 +159,15 @@ final class Backlog {
         isEntriesTurn = deliveredFromLog;
     }
 
-    /// Whether the next fetch is to read new records first. Each call takes a turn.
+    /// Whether the next fetch should read new records first. Successive calls alternate between new and waiting
+    /// records.
     boolean takeFrontiersTurn(boolean hasNewRecords) {
         boolean isItsTurn = isFrontiersTurn && hasNewRecords && refillFrom == OffsetSet.NO_MORE;
         isFrontiersTurn = !isItsTurn;
         return isItsTurn;
     }
 
-    /// Where the sweep goes on.
+    /// The offset at which the next scan of waiting records continues.
     long sweepFrom() {
         return sweepFrom;
     }
@@ -179,7 +182,7 @@ final class Backlog {
         isFrontiersTurn = false;
     }
 
-    /// Without the entries, which are charged as they are made.
+    /// The heap in use, without that of [UpcomingRecords], which is charged separately.
     long heapBytes() {
         return due.heapBytes() + keys.heapBytes();
     }

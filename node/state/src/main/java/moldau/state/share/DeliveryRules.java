@@ -13,10 +13,11 @@ public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean
         return new DeliveryRules(lockMs, deliveriesMax, locksMax, mayRenew, false, scheduling);
     }
 
-    /// How many records go out together that have come back `deliveries` times from a lot of `lotSize`. One of
-    /// them may be what kills workers, so from half the limit on they go in ever smaller pieces, and last alone.
+    /// Returns how many records may be redelivered together after `deliveries` attempts, if `lotSize` were first
+    /// delivered together. One of them may be crashing consumers, so from half the delivery limit on the groups shrink,
+    /// and the last attempt is made alone.
     ///
-    /// @return 0 while they are not suspected
+    /// @return 0 if no limit applies yet
     long suspectsAtOnce(int deliveries, long lotSize) {
         int suspectFrom = Math.max(2, Math.ceilDiv(deliveriesMax, 2));
         if (deliveries < suspectFrom) return 0;

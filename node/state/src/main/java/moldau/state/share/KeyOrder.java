@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.function.LongUnaryOperator;
 
-/// Which record of each key has its turn. The records behind it cost no memory: when the turn ends, the log is
-/// searched for the next one.
+/// Enforces delivery in order per key. The first unfinished record of a key "has its turn". Later records of that key
+/// cost no memory: when the turn ends, the log is searched for the next one.
 ///
 /// ```text
 ///   has its turn ──finished──► unwritten ──► being written ──► searched for ──found──► has its turn
@@ -35,10 +35,10 @@ final class KeyOrder {
     private Set<Long> beingWritten = Set.of();
     /// Whether records have left the log whose keys nobody can tell any more.
     private boolean hasLostRecords;
-    /// By the offset that each has come to. Searches that meet go on as one.
+    /// The searches for the next records of keys, by the offset that each has reached. Searches that meet are merged.
     private final TreeMap<Long, Search> searches = new TreeMap<>();
     private Map<Long, Search> searchOfKey = new HashMap<>();
-    /// No record before this offset is left out.
+    /// Every record that [#leaveOut] has left untracked is at or after this offset.
     private long leftOutFrom = OffsetSet.NO_MORE;
     /// Of the stretch that is being read: the first record that was left out, and the keys to search for afterwards.
     private long firstLeftOut = OffsetSet.NO_MORE;
@@ -61,15 +61,15 @@ final class KeyOrder {
         return readFrom <= leftOutFrom && firstLeftOut == OffsetSet.NO_MORE;
     }
 
-    /// Keeps nothing of a record whose key is not known. The caller sees to it that the record is read again.
+    /// Leaves a record with an unknown key untracked, to save memory. The caller must have it read again.
     void leaveOut(long offset) {
         firstLeftOut = Math.min(firstLeftOut, offset);
     }
 
-    /// Learns of an unfinished record.
+    /// Registers an unfinished record.
     ///
     /// @param readFrom see [#knowsAllBefore]
-    /// @return whether the record has its turn
+    /// @return whether it is the first unfinished record of its key, and so may be delivered
     boolean meet(long key, long offset, long readFrom) {
         long first = table.first(key);
         long last = first == KeyTable.ABSENT ? offset : Math.max(offset, table.last(key));
@@ -93,18 +93,18 @@ final class KeyOrder {
         return true;
     }
 
-    /// Whether a record of this key may be given up before its turn. It may if that is written no later than the
-    /// end of the present turn.
+    /// Whether a record may be given up while an earlier one of its key is pending. That is safe if it is persisted no
+    /// later than the completion of the earlier record.
     boolean mayGiveUpEarly(long key) {
         return table.first(key) != SEARCHED && !beingWritten.contains(key);
     }
 
-    /// The record that has the turn of this key is accepted or given up.
+    /// Called when the first unfinished record of this key is accepted or given up.
     void finished(long key) {
         unwritten.add(key);
     }
 
-    /// Records are gone from the log, and some of them may have had their turn.
+    /// Called when records have vanished from the log. Some may have been blocking later records of their keys.
     void lostRecords() {
         hasLostRecords = true;
     }
@@ -114,7 +114,7 @@ final class KeyOrder {
         return unwritten.size() + beingWritten.size();
     }
 
-    /// All that is finished by now goes to the share coordinator.
+    /// Called when a write to the share coordinator starts. It covers all records finished so far.
     void writing(LongPredicate isFinished) {
         assert beingWritten.isEmpty() : "one write at a time";
         if (hasLostRecords) table.forEachKey(first -> first != SEARCHED && isFinished.test(first), unwritten::add);
@@ -123,7 +123,8 @@ final class KeyOrder {
         unwritten = new HashSet<>();
     }
 
-    /// The share coordinator has stored it.
+    /// Called when the share coordinator has confirmed the write. Starts the search for the next record of each
+    /// finished key.
     void written() {
         for (long key : beingWritten) {
             long first = table.first(key);
@@ -186,7 +187,7 @@ final class KeyOrder {
             table.remove(key);
             searchOfKey.remove(key);
         }
-        // A hash map never gives its array back.
+        // Replace the empty map, because a HashMap never shrinks its table.
         if (searchOfKey.isEmpty()) searchOfKey = new HashMap<>();
     }
 

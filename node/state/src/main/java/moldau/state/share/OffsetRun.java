@@ -1,6 +1,6 @@
 package moldau.state.share;
 
-/// Unfinished offsets in a row that have had one fate so far.
+/// A range of consecutive unfinished offsets that share one delivery state and count.
 final class OffsetRun {
     static final long AT_ONCE = Long.MIN_VALUE;
 
@@ -8,16 +8,17 @@ final class OffsetRun {
     long last;
     DeliveryState state;
     int deliveries;
-    /// How many were first handed out together with these.
+    /// The number of records that were first delivered together with these.
     long lotSize;
     /// Who has acquired them, and until when.
     String owner;
     long lockedUntilMs;
-    /// Available ones are not delivered before.
+    /// Available records are not delivered before this time.
     long dueMs = AT_ONCE;
     /// Released records are not delivered before the share coordinator has confirmed this many writes.
     long writesNeeded;
-    /// For a run of one record: the key whose turn it has, and whether it waits for that turn instead.
+    /// For a single record with ordering by key: its key if it is the first unfinished record of that key, and whether
+    /// it waits behind another instead.
     long key = RecordTraits.NO_KEY;
     boolean isBehindKey;
 
@@ -33,9 +34,9 @@ final class OffsetRun {
         return last - first + 1;
     }
 
-    /// Ends before `offset`.
+    /// Splits the run, so that it ends just before `offset`.
     ///
-    /// @return the rest
+    /// @return the part from `offset` on
     OffsetRun cut(long offset) {
         assert first < offset && offset <= last : offset;
         var rest = new OffsetRun(offset, last, state, deliveries);

@@ -27,7 +27,7 @@ public final class OffsetSet {
     private static final int EMPTY_WORD = 0;
     private static final int FULL_WORD = 1;
     private static final int MIXED_WORD = 2;
-    /// An entry with its bits, close to the entry before it.
+    /// The typical size of a stored entry: one byte of distance and eight of bits.
     private static final int ENTRY_BYTES = 9;
     private static final int ENTRY_BYTES_MAX = 17;
 

@@ -3,13 +3,13 @@ package moldau.state.share;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The heap that all queues of one node may use to keep track of waiting records. All event loops share it.
+/// The heap that all share partitions of a node may use to track waiting records. All event loops share it.
 ///
-/// Three quarters of it go to whoever comes first, and only half for what merely saves reading. The last quarter goes
-/// to accounts that have less than an equal share, so that one large queue does not stop the others.
+/// Three quarters are granted first come, first served, but optional data that only saves log reads stops at half. The
+/// last quarter is for accounts below an equal share, so that one large queue cannot starve the others.
 ///
-/// Entries of [UpcomingRecords] may take one quarter, and shrink to nothing while the rest grows from a half to three
-/// quarters. So they never keep a queue from its first three quarters. Accounts that want entries share them equally.
+/// Entries of [UpcomingRecords] may take one quarter, which shrinks to nothing as other use grows from half to three
+/// quarters. So they never displace that use. Accounts that want entries share this room equally.
 public final class QueueMemory {
     /// An account may always grow to so much, or to a 256th of a small budget.
     private static final long GRANTED_BYTES = 4_096;
@@ -18,7 +18,7 @@ public final class QueueMemory {
     private static final long ENTRIES_BYTES_MIN = 16 << 10;
 
     private final long limitBytes;
-    /// Without the entries.
+    /// The bytes in use, without the entries of [UpcomingRecords].
     private final AtomicLong heldBytes = new AtomicLong();
     private final AtomicLong entryBytes = new AtomicLong();
     private final AtomicInteger accountsInUse = new AtomicInteger();
@@ -50,7 +50,7 @@ public final class QueueMemory {
         private long bytesOfEntries;
         private boolean wantsEntries;
 
-        /// The owner holds so much now, apart from entries.
+        /// Sets the owner's current use in bytes, without the entries of [UpcomingRecords].
         public void holds(long now) {
             if (now == bytes) return;
             heldBytes.addAndGet(now - bytes);
@@ -69,7 +69,7 @@ public final class QueueMemory {
             bytesOfEntries = now;
         }
 
-        /// How many bytes of entries the owner may hold in all. From now on, others leave it its share.
+        /// Returns how many bytes the owner's [UpcomingRecords] may use, and reserves the owner's share from now on.
         long askRoomForEntries() {
             if (!wantsEntries) accountsThatIndex.incrementAndGet();
             wantsEntries = true;
@@ -88,7 +88,7 @@ public final class QueueMemory {
             wantsEntries = false;
         }
 
-        /// Whether it may grow for what merely saves reading.
+        /// Whether there is memory for optional data that only saves log reads.
         public boolean hasPlenty() {
             return heldBytes.get() < limitBytes / 2 || isSmall();
         }

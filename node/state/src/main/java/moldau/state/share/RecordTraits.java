@@ -20,7 +20,7 @@ public record RecordTraits(long offset, long key, long notBeforeMs, long dueInMs
             return null;
         }
 
-        /// Whether a copy of that record is better than its place while there is plenty of memory.
+        /// Whether to keep a copy of that record in memory instead of its position, while memory is plentiful.
         default boolean isWorthACopy() {
             return false;
         }

@@ -14,19 +14,20 @@ import moldau.state.share.ShareStateRecord.Update;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
-/// Remembers the progress of the share partitions that fall on one partition of `__share_group_state`.
+/// Stores the state of the share partitions that map to one partition of `__share_group_state`.
 ///
-/// That log is not compacted. Each share partition has a snapshot in it and updates behind that; new snapshots
-/// take their place now and then, so that the log can be cut at [#neededFrom].
+/// That log is not compacted. Each share partition has a snapshot followed by updates. New snapshots replace them
+/// periodically, so that the records before [#neededFrom] can be deleted.
 public final class ShareCoordinator implements Machine<ShareStateRecord> {
     /// The most that a state takes in a record or a message, whatever the topic would allow.
     public static final int STATE_BYTES_MAX = 1_000_000;
 
-    /// Of a record and its batch, beside the group's name and the state.
+    /// The size of a record and its batch header, without the group id and the state.
     private static final int OVERHEAD_BYTES = 256;
-    /// A leader may fill so much of a record with its bitmap. The rest is for what it has handed out by then.
+    /// The part of a state record that a leader's bitmap may fill. The rest is for the records that it has delivered by
+    /// then.
     private static final int BITMAP_PERCENT = 75;
-    /// Of one sweep, so that they fit into a batch; the rest follows at once.
+    /// The most records per step of the periodic sweep, so that they fit into one batch. The next step follows at once.
     private static final int SWEPT_RECORDS_MAX = 500;
     /// The leader epoch of a share partition that no leader has read yet.
     private static final int UNREAD = -1;
@@ -40,7 +41,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     /// The log's end at the last sweep: snapshots before it are old.
     @NotReplayed("It only decides when snapshots are renewed.")
     private long sweptEnd;
-    /// Behind the last record that made an earlier one useless.
+    /// The offset after the last record that made an earlier record obsolete.
     @NotReplayed("It only decides when snapshots are renewed.")
     private long changedEnd;
     @NotReplayed("Timers start again with each leader.")
@@ -73,7 +74,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         this.partitions = partitions;
     }
 
-    /// The calendar as seen from the clock of timers.
+    /// Records the difference between the wall clock and the monotonic clock.
     public void calendar(long nowMs, long wallMs) {
         wallAheadMs = wallMs - nowMs;
     }
@@ -105,7 +106,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         }
         Snapshot before = known == null ? null : known.now;
         if (before != null && asked.stateEpoch() < before.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
-        // A repetition must not make a group forget where it has begun meanwhile.
+        // A retried initialization must not erase the start offset that the group has chosen since.
         if (before != null && asked.stateEpoch() == before.stateEpoch() && asked.start() == ShareProgress.UNKNOWN) {
             return Decision.answer(StateAnswer.DONE);
         }
@@ -127,7 +128,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
         if (refusal != null) return Decision.answer(refusal);
         if (asked.stateEpoch() < 0) return refuse(Errors.INVALID_REQUEST, "A state epoch cannot be negative.");
-        // A group that is made again counts its epochs anew. A leader that has not read its state writes of the former.
+        // A recreated group restarts its epochs. A leader that has not read the new state would write that of the old
+        // group.
         boolean hasRead = asked.leaderEpoch() <= known.now.leaderEpoch();
         if (!hasRead || asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
         return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)),
@@ -204,7 +206,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
                 if (known != null && !known.now.progress().equals(now.progress())) changedEnd = end;
             }
             case Update it -> {
-                // Where the log was cut there are updates without their snapshot; a later one has them all.
+                // The log may start with updates whose snapshot was deleted. A later snapshot includes them.
                 if (known == null) return;
                 kept.put(it.key(), new Kept(folded(known.now, it.leaderEpoch(), it.change()), known.offset,
                         known.updates + 1, known.updatedBatches + it.change().batches().size()));

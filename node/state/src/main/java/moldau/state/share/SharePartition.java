@@ -10,21 +10,23 @@ import moldau.base.Replayed;
 import moldau.state.Machine;
 import moldau.wire.Errors;
 
-/// One partition as one share group works it off, in the memory of its leader.
+/// The delivery state of one partition for one share group, in the memory of the partition's leader.
 ///
 /// ```text
 ///   finished │ finished, delivered or never delivered, in any order │ never delivered
 ///          start                                                   end
 /// ```
 ///
-/// A finished record is a bit in a set. A record that is locked, has come back or waits for its dead letter is part
-/// of an [OffsetRun]. A record that was never delivered is only in the log, and the [Backlog] says when to read it.
+/// A finished record is a bit in a set. A record that is locked, was released or waits for its dead letter is part of
+/// an [OffsetRun]. A record that was never delivered is only in the log, and the [Backlog] says when to read it.
 ///
-/// Every change holds here at once and is gathered for the share coordinator: whoever hosts this takes it
-/// ([#takeChange]), has it written, says so ([#written]), and only then tells members that their acknowledgements
-/// count. If a write fails, this is thrown away and read anew. That a record is acquired is never written: after a
-/// change of leader it is available again. Neither is why a record waits ([Scheduling]): what its key and header say
-/// is read from the log again, and the backoff of one that came back follows from [StateBatch#releasedWallMs].
+/// Changes apply here at once, and are collected for the share coordinator. The caller takes them with [#takeChange],
+/// persists them, calls [#written], and only then confirms the members' acknowledgements. If a write fails, this object
+/// is discarded and reloaded.
+///
+/// Acquisitions are never persisted, so an acquired record is available again after a leader change. The reason why a
+/// record waits ([Scheduling]) is not persisted either: its key and header are read from the log again, and its backoff
+/// follows from [StateBatch#releasedWallMs].
 @NotReplayed(value = "No member has been told yet that these changes count.",
         when = "hasUnwrittenChanges")
 public final class SharePartition {
@@ -45,7 +47,7 @@ public final class SharePartition {
     /// By their first offsets.
     @NotReplayed("Locks end with the leadership.")
     private final TreeMap<Long, OffsetRun> runs = new TreeMap<>();
-    /// From `start` on.
+    /// The finished offsets from `start` on.
     private final OffsetSet finished;
     @NotReplayed("Each node has its own.")
     private final QueueMemory.Account memory;
@@ -55,7 +57,7 @@ public final class SharePartition {
     private long start;
     @NotReplayed("A new leader reads the unfinished records again.")
     private long end;
-    /// No lock ends earlier, and no delay of a run.
+    /// A lower bound for the next lock expiry and the next end of a run's delay.
     @NotReplayed("Timers start again with each leader.")
     private long expiryMs = Machine.NEVER;
     @NotReplayed("It follows the group's settings.")
@@ -69,9 +71,10 @@ public final class SharePartition {
     @NotReplayed("Each leader counts its own writes.")
     private long writesDone;
     private int batchesBeingWritten;
-    /// Records whose keys are not known have been finished. Nothing is delivered before so many more writes are done.
+    /// The number of state writes that must complete before delivery resumes, after records with unknown keys were
+    /// finished.
     private int writesAwaited;
-    /// See [StateAnswer#roomBytes].
+    /// The size to which the bitmap of finished records may grow; see [StateAnswer#roomBytes].
     @NotReplayed("A new leader finds its limits again.")
     private int roomBytes;
     @NotReplayed("A new leader finds its limits again.")
@@ -82,7 +85,7 @@ public final class SharePartition {
     @NotReplayed("A new leader finds its limits again.")
     private long limitUntilMs;
 
-    /// Records that came back, and are not delivered before a time.
+    /// Released records that must not be redelivered before `dueMs`.
     public record Delay(StateBatch records, long dueMs) {}
 
     /// @param stored with a start that is known
@@ -173,19 +176,20 @@ public final class SharePartition {
         if (due < next && !isFull(due, rules)) next = due;
         long frontier = backlog.frontier();
         if (frontier < from || isHeldOutOfOrder(frontier)) return next;
-        // Runs that a former leader left have to be read before they can be delivered, and so make room.
+        // Runs from a previous leader are read even at the limit, because only delivering them frees room.
         return !isFull(frontier, rules) || !reaching(frontier).isEmpty() ? Math.min(next, frontier) : next;
     }
 
-    /// Whether a member took this record before order was asked for. Later records wait: they may have its key.
+    /// Whether a member acquired this record before ordering by key was enabled. Later records wait, because they may
+    /// have its key.
     boolean isHeldOutOfOrder(long offset) {
         if (!scheduling.isOrderedByKey() || offset < backlog.frontier()) return false;
         OffsetRun run = runAt(offset);
         return run != null && run.state == DeliveryState.ACQUIRED;
     }
 
-    /// Whether `share.partition.max.record.locks` allows this record to be locked. A record that waits until tomorrow
-    /// must not stop the partition, so where records wait it does not count how far the end is from the start.
+    /// Whether `share.partition.max.record.locks` allows locking this record. If records can be held back, it limits
+    /// the locked records and not the span of offsets, or one delayed record would stall the partition.
     boolean mayLock(long offset, DeliveryRules rules) {
         return scheduling.holdsBack() ? lockedCount < rules.locksMax() : offset < end || end - start < rules.locksMax();
     }
@@ -264,7 +268,7 @@ public final class SharePartition {
         return backlog;
     }
 
-    /// Under other settings nothing waits for the old reasons.
+    /// Applies changed scheduling settings, and cancels the waits that the old ones caused.
     private void follow(Scheduling wanted) {
         Scheduling former = scheduling;
         scheduling = wanted;
@@ -296,14 +300,15 @@ public final class SharePartition {
         expiryMs = Math.min(expiryMs, run.dueMs);
     }
 
-    /// For the one that is read anew in the place of this.
+    /// Returns the pending redelivery delays, for [#resume] on the instance that replaces this one after a reload.
     public List<Delay> delays() {
         return runs.values().stream()
                 .filter(each -> each.state == DeliveryState.AVAILABLE && each.dueMs != OffsetRun.AT_ONCE)
                 .map(each -> new Delay(each.batch(), each.dueMs)).toList();
     }
 
-    /// Lets records wait on that are as they were. The group may have been put to other offsets since.
+    /// Restores the delays of records whose state and delivery count are unchanged. The group's offsets may have been
+    /// reset meanwhile.
     public void resume(List<Delay> delays, DeliveryRules rules) {
         follow(rules.scheduling());
         for (Delay each : delays) {
@@ -340,7 +345,7 @@ public final class SharePartition {
         return before == null || before.getValue().last < offset ? null : before.getValue();
     }
 
-    /// The run that begins at `offset`, which is made to.
+    /// Returns the run that starts at `offset`, splitting a run there if necessary.
     OffsetRun runFrom(long offset) {
         cutAt(offset);
         return runs.get(offset);
@@ -380,8 +385,8 @@ public final class SharePartition {
         expiryMs = Math.min(expiryMs, untilMs);
     }
 
-    /// From `first` to `last` the log has nothing to deliver: it is deleted, compacted away, aborted, or a marker.
-    /// What members hold of it stays theirs.
+    /// Archives offsets that have nothing to deliver: deleted, compacted or aborted records, and markers. Offsets that
+    /// members have acquired stay acquired.
     public void skip(long first, long last) {
         long from = Math.max(first, start);
         if (last < from) return;
@@ -403,10 +408,10 @@ public final class SharePartition {
         StateBatch.append(changes, new StateBatch(first, last, DeliveryState.ARCHIVED, 0));
     }
 
-    /// Takes all that a member says, or nothing of it.
+    /// Applies a member's acknowledgements, either all or none.
     ///
     /// @param said ascending and without overlaps
-    /// @return why not; null if it is taken
+    /// @return the reason for a rejection; null on success
     public Objection acknowledge(String member, List<Acknowledgement> said, DeliveryRules rules, long nowMs) {
         follow(rules.scheduling());
         for (Acknowledgement each : said) {
@@ -441,7 +446,7 @@ public final class SharePartition {
             return new Objection(start == end ? Errors.INVALID_RECORD_STATE : Errors.INVALID_REQUEST,
                     "Offset " + said.last() + " has not been delivered by this leader.");
         }
-        // What lies before the start is finished, whoever did it: there is nothing to object to, or to keep.
+        // Offsets before the start are finished, so acknowledging them is harmless, but their locks cannot be renewed.
         if (said.first() < start && said.kind() == Acknowledgement.Kind.RENEW) return notHeld(said.first());
         for (long at = Math.max(start, said.first()); at <= said.last(); ) {
             OffsetRun run = runAt(at);
@@ -458,7 +463,7 @@ public final class SharePartition {
                 + ": its lock has expired (share.record.lock.duration.ms), or it was already acknowledged.");
     }
 
-    /// The member is gone: what it holds is for others.
+    /// Releases all records that a departed member has acquired.
     public void releaseAll(String member, DeliveryRules rules, long nowMs) {
         follow(rules.scheduling());
         for (OffsetRun each : List.copyOf(runs.values())) {
@@ -483,7 +488,7 @@ public final class SharePartition {
         tidy();
     }
 
-    /// When [#expire] is wanted; perhaps earlier than a lock or a wait ends, never later.
+    /// When to call [#expire] next. This may be before a lock or delay ends, but never after.
     public long nextDeadlineMs() {
         return Math.min(expiryMs, backlog.nextDeadlineMs());
     }
@@ -557,7 +562,7 @@ public final class SharePartition {
         return stored;
     }
 
-    /// Whether nothing but its [#delays] would be lost if this were dropped and read anew.
+    /// Whether this can be unloaded and reloaded without losing anything but its [#delays].
     public boolean isAtRest() {
         for (OffsetRun each : runs.values()) {
             if (each.state == DeliveryState.ACQUIRED || each.state == DeliveryState.ARCHIVING) return false;
@@ -608,7 +613,8 @@ public final class SharePartition {
         return runs.tailMap(around == null ? offset : around.first).values();
     }
 
-    /// A copy, so that the caller may finish them.
+    /// Splits runs at both ends of the range, and returns those inside. The list is a copy, so the caller may remove
+    /// runs.
     private List<OffsetRun> exactly(long first, long last) {
         cutAt(first);
         cutAt(last + 1);
@@ -624,7 +630,7 @@ public final class SharePartition {
         measure();
     }
 
-    /// Tells the node what this holds, and finds out whether the stored state may grow.
+    /// Updates the [QueueMemory] account, and checks whether the stored state may still grow.
     private void measure() {
         boolean mayWait = scheduling.holdsBack();
         long bytes = finished.heapBytes() + backlog.heapBytes() + (long) RUN_BYTES * runs.size()

@@ -4,20 +4,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// How far a group is with a partition; in a write, what has changed about that.
+/// The delivery state of a share partition or, in a write, the change to it.
 ///
-/// @param start all records before it are finished; [#UNKNOWN] until the group has begun, and in a write that
-///     leaves it alone
+/// @param start all records before it are finished; [#UNKNOWN] until the group has started, and in a write that does
+///     not change it
 /// @param finished how many records from `start` on are finished too; [#UNKNOWN] if the writer did not say
-/// @param batches records from `start` on; of those not named nothing is known, so they are available
-/// @param bitmap more finished records. Behind records that wait there are too many to name them in `batches`.
-///     Nobody changes it. Apache Kafka does not know of it, and delivers a record again that only the bitmap names
+/// @param batches the states of records from `start` on; a record that is not listed is available
+/// @param bitmap further finished records, of which there can be too many for `batches` after a delayed record. It must
+///     not be modified. Apache Kafka ignores it, and redelivers the records that only it lists
 public record ShareProgress(long start, int finished, List<StateBatch> batches, OffsetSet bitmap) {
     public static final int UNKNOWN = -1;
     private static final OffsetSet NO_BITMAP = new OffsetSet();
     public static final ShareProgress NONE = startingAt(UNKNOWN);
 
-    /// With more batches it is forgotten how, and after how many deliveries, records were finished.
+    /// Beyond this many batches, finished records move to the bitmap, which drops their final state and delivery count.
     static final int BATCHES_APART_MAX = 100;
     /// The most batches in a snapshot, and in the updates behind it. Twice as many still fit into the one record that
     /// a share coordinator without bitmaps makes of both.
@@ -42,7 +42,8 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
         return finished.count() < BATCHES_STORED_MAX || finished.rangeCount() < BATCHES_STORED_MAX;
     }
 
-    /// This with a change. Changes may come twice and late, so what is finished is counted and not believed.
+    /// Merges a change into this state. Changes may be duplicated or late, so the number of finished records is
+    /// recomputed.
     ShareProgress with(ShareProgress change) {
         assert bitmap.isEmpty() || change.bitmap.isEmpty() : "only a whole state has a bitmap";
         long from = Math.max(start, change.start);
@@ -53,7 +54,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
         if (!known.isEmpty() || merged.size() > BATCHES_APART_MAX) {
             return new ShareProgress(from, UNKNOWN, merged, known).withFinishedInBitmap();
         }
-        // Apache's leaders tell a start that lags behind what they have finished.
+        // Advance past finished batches, because Apache Kafka's leaders report a start offset that lags behind them.
         while (!merged.isEmpty() && merged.getFirst().first() == from && merged.getFirst().state().isFinished()) {
             from = merged.removeFirst().last() + 1;
         }
@@ -88,7 +89,8 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     /// [StateAnswer#roomBytes], so this happens only after the largest size of a record has been lowered.
     public ShareProgress stored(int bytesMax) {
         ShareProgress stored = fitted(bytesMax);
-        // A backoff that ends early does less harm than a finished record that is forgotten.
+        // If space is short, drop the release times: a backoff that ends early does less harm than forgetting a
+        // finished record.
         boolean timesFit = stored.timeBytes() == 0 || stored.storedBytes() <= bytesMax;
         return timesFit ? stored : stored.releasedAt(StateBatch.NO_TIME);
     }

@@ -6,17 +6,18 @@ import java.util.List;
 import java.util.PriorityQueue;
 import moldau.base.fault.Malformed;
 
-/// Records in a row, `first` to `last` inclusive, that are in one state after as many deliveries.
+/// Consecutive offsets, `first` to `last` inclusive, with the same delivery state and count.
 ///
-/// @param releasedWallMs when they came back from a member, so that the next leader knows how long their backoff lasts.
-///     It is [#NO_TIME] in groups without backoff. Apache Kafka's share coordinator does not keep it
+/// @param releasedWallMs when they were released, so that the next leader can resume their backoff. It is [#NO_TIME] in
+///     groups without backoff. Apache Kafka's share coordinator does not keep it
 public record StateBatch(long first, long last, DeliveryState state, int deliveries, long releasedWallMs) {
     public static final long NO_TIME = 0;
     static final int HEAP_BYTES = 48;
 
     /// No setting allows a record more deliveries.
     private static final int DELIVERIES_MAX = 25;
-    /// Of two claims about a record the later is the greater: no record returns from an end, nor counts back.
+    /// Orders the states of a record from older to newer. This works because a final state is never left, and the
+    /// delivery count never falls.
     private static final Comparator<StateBatch> PROGRESS = Comparator
             .<StateBatch, Boolean>comparing(batch -> batch.state.isFinished())
             .thenComparing(batch -> batch.state == DeliveryState.ARCHIVING)
@@ -24,7 +25,7 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
             .thenComparing(StateBatch::state)
             .thenComparingLong(StateBatch::releasedWallMs);
 
-    /// @throws Malformed if these are no offsets
+    /// @throws Malformed if the offset range or the delivery count is invalid
     public StateBatch {
         if (first < 0 || last < first || last == Long.MAX_VALUE || deliveries < 0) {
             throw new Malformed("offsets " + first + " to " + last + " after " + deliveries + " deliveries");
@@ -35,7 +36,7 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
         this(first, last, state, deliveries, NO_TIME);
     }
 
-    /// As it is in messages and records.
+    /// Creates a batch from its fields in a request or a stored record.
     public static StateBatch of(long first, long last, byte state, short deliveries) {
         return new StateBatch(first, last, DeliveryState.of(state), deliveries);
     }
@@ -44,7 +45,7 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
         return new StateBatch(first, last, state, deliveries, wallMs);
     }
 
-    /// The same claim about other offsets.
+    /// Returns a batch with the same state for another range of offsets.
     StateBatch over(long from, long upTo) {
         return new StateBatch(from, upTo, state, deliveries, releasedWallMs);
     }
@@ -58,13 +59,14 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
         return last - first + 1;
     }
 
-    /// Apache Kafka's share coordinator joins only batches with equal state and count, so behind a record that waits it
-    /// would collect ever more. This makes all finished batches alike, and greater than any earlier claim.
+    /// Gives a finished batch a uniform state and count that override any earlier ones. Apache Kafka's share
+    /// coordinator merges only equal batches, so they would otherwise pile up after a delayed record.
     StateBatch joinable() {
         return state.isFinished() ? new StateBatch(first, last, DeliveryState.ARCHIVED, DELIVERIES_MAX) : this;
     }
 
-    /// What claims add up to from `start` on, in whatever order they were made: ascending and without overlaps.
+    /// Merges batches, given in any order, into sorted ranges from `start` on. Where they overlap, the most advanced
+    /// state wins.
     public static List<StateBatch> merged(List<StateBatch> claims, long start) {
         var waiting = new ArrayList<>(claims);
         waiting.sort(Comparator.comparingLong(StateBatch::first));

@@ -1,12 +1,12 @@
 package moldau.state.share;
 
-/// What a share coordinator is asked about one share partition: by group coordinators and by leaders.
+/// A request to a share coordinator about one share partition, from a group coordinator or a partition leader.
 public sealed interface StateQuestion {
     SharePartitionKey key();
 
-    /// Begin anew with `progress`, or where the group's settings say if its start is [ShareProgress#UNKNOWN].
+    /// Resets the state to `progress`. If its start is [ShareProgress#UNKNOWN], the group's settings choose the start.
     ///
-    /// @param stateEpoch the group's epoch: who still writes in an earlier one is refused from now on
+    /// @param stateEpoch the group's epoch; writes with an earlier one are fenced from now on
     record Initialize(SharePartitionKey key, int stateEpoch, ShareProgress progress) implements StateQuestion {
         public Initialize(SharePartitionKey key, int stateEpoch, long start) {
             this(key, stateEpoch, ShareProgress.startingAt(start));
@@ -23,9 +23,9 @@ public sealed interface StateQuestion {
     record Write(SharePartitionKey key, int stateEpoch, int leaderEpoch, ShareProgress change)
             implements StateQuestion {}
 
-    /// A look that changes nothing.
+    /// Reads a summary of the state, without fencing any leader.
     ///
-    /// @param includesState whether a coordinator in another broker is to send the state of single records too
+    /// @param includesState whether a coordinator on another broker should send the state of single records too
     record Summarize(SharePartitionKey key, boolean includesState) implements StateQuestion {
         public Summarize(SharePartitionKey key) {
             this(key, false);

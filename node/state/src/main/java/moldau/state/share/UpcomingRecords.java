@@ -15,17 +15,17 @@ import moldau.state.Machine;
 /// The horizon is the time of the first record that had no room. It only falls until the entries are used up. One pass
 /// over the log then indexes the next records, so the log is read once for each time that the entries fill the memory.
 final class UpcomingRecords {
-    /// The order of due records is worth reading so many records for each one that is delivered.
+    /// The most records that may be read per delivered record in order to deliver by due time.
     private static final int READS_PER_ENTRY_MAX = 64;
-    /// Copies that merely save a read are made only while less than one of so many parts of the room is used.
+    /// Optional copies of records, which only save a read, are made only while less than a quarter of the room is used.
     private static final int ROOM_PARTS = 4;
 
     private final UpcomingTable entries = new UpcomingTable();
     private final QueueMemory.Account memory;
-    /// Of the entries that have made room, until the [DueIndex] knows of their records again.
+    /// The earliest due time of the evicted entries in each stretch of the log, until the [DueIndex] takes them back.
     private Map<Long, Long> dropped = new TreeMap<>();
     private long horizonMs = Machine.NEVER;
-    /// Headers have the time of day, and timers a clock that is never set. This is how far the latter is ahead.
+    /// The monotonic clock minus the wall clock. Headers carry wall-clock times, but timers use the monotonic clock.
     private long skewMs;
 
     /// What becomes of a record that is offered.
@@ -50,7 +50,9 @@ final class UpcomingRecords {
         memory.needsNoEntries();
     }
 
-    /// @param source stands at this record
+    /// Tries to index a waiting record.
+    ///
+    /// @param source must be positioned at this record
     Fate offer(RecordTraits record, RecordTraits.Source source, long nowMs) {
         setClock(record, nowMs);
         if (entries.contains(record.notBeforeMs(), record.offset())) return Fate.INDEXED;
@@ -86,7 +88,7 @@ final class UpcomingRecords {
                 || records > READS_PER_ENTRY_MAX * (memory.askRoomForEntries() * entries.size() / entries.heapBytes());
     }
 
-    /// Learns the time of day from a record whose traits were read at `nowMs`.
+    /// Derives the offset between the two clocks from a record whose traits were read at `nowMs`.
     void setClock(RecordTraits record, long nowMs) {
         skewMs = nowMs + record.dueInMs() - record.notBeforeMs();
     }
@@ -137,7 +139,7 @@ final class UpcomingRecords {
         return horizonMs;
     }
 
-    /// Lets records of any time in again.
+    /// Lifts the limit on due times, so that any record can be indexed again.
     ///
     /// @return whether there is room for entries
     boolean openHorizon() {

@@ -2,7 +2,7 @@ package moldau.state.streams;
 
 import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 
-/// What a member is told beside its tasks. The order is that of the codes on the wire.
+/// The status codes of a streams heartbeat response, in the order of their values on the wire.
 public enum GroupStatus {
     STALE_TOPOLOGY,
     MISSING_SOURCE_TOPICS,

@@ -76,7 +76,7 @@ public record GroupTopology(StreamsGroupTopologyValue value) {
         return null;
     }
 
-    /// The topics of a sub-topology that need equal numbers of partitions, in groups that share none.
+    /// The groups of topics in a sub-topology that must be co-partitioned. Overlapping groups are merged.
     static List<Set<String>> joined(Subtopology subtopology) {
         var groups = new ArrayList<Set<String>>();
         for (Copartition each : subtopology.copartitionGroups()) {
@@ -114,7 +114,7 @@ public record GroupTopology(StreamsGroupTopologyValue value) {
                 Set.copyOf(each.topicConfigs()))).collect(Collectors.toSet());
     }
 
-    /// Why it could not run on any cluster; empty if it could.
+    /// Validates the topology independently of any cluster. Returns the error message, or an empty string.
     public String fault() {
         var ids = new HashSet<String>();
         for (Subtopology each : subtopologies()) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 public final class StickyTasks {
     public static final String NAME = "sticky";
 
-    /// Who has to give up tasks gives up some of each sub-topology.
+    /// Interleaves the sub-topologies, so that a member that must give up tasks loses some of each.
     private static final Comparator<GroupTask> ACROSS =
             Comparator.comparingInt(GroupTask::partition).thenComparing(GroupTask::subtopology);
     private static final Comparator<Place> LIGHTEST =
@@ -50,7 +50,7 @@ public final class StickyTasks {
             return candidate.before.active().contains(task);
         }
 
-        /// The higher, the less it has to restore.
+        /// Ranks how much of a task's state this member has. A higher value means less to restore.
         long familiarity(GroupTask task) {
             return ran(task) ? Long.MAX_VALUE
                     : candidate.before.standby().contains(task) ? Long.MAX_VALUE - 1
@@ -58,7 +58,7 @@ public final class StickyTasks {
         }
     }
 
-    /// Room for so many tasks, in equal parts: the rest of the division goes to those who first need it.
+    /// Each member's quota of tasks. The remainder of the division goes to the members that need it first.
     private final class Room {
         private final int part;
         private int spare;

@@ -4,11 +4,11 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 
-/// The tasks of one member, by what it does with them.
+/// The tasks of one member, by role.
 ///
-/// @param active it processes their records
-/// @param standby it keeps their stores up, in case their owner fails
-/// @param warmup it fills their stores to take them over; nobody is given such, but a log may have them
+/// @param active the tasks whose records it processes
+/// @param standby the tasks whose stores it replicates, in case their owner fails
+/// @param warmup the tasks that it restores to take them over; we never assign any, but an existing log may have them
 public record TaskRoles(Set<GroupTask> active, Set<GroupTask> standby, Set<GroupTask> warmup) {
     public static final TaskRoles NONE = new TaskRoles(Set.of(), Set.of(), Set.of());
 

@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/// How far a member has come on its way to its target: first it gives up what it is not to have, in its old epoch;
-/// then it enters the target's epoch and gets each new task as soon as that is free.
+/// A member's current assignment, as it is reconciled with its target. The member first revokes tasks in its old epoch.
+/// It then moves to the target's epoch, and gets each new task as soon as that is released.
 ///
-/// @param assigned what it was told last
-/// @param revoking what it was told to give up, and may still have
-/// @param since for each of its active tasks, assigned or revoking, the epoch in which it got it
+/// @param assigned the tasks that it was last sent
+/// @param revoking the tasks that it must revoke, and may still own
+/// @param since the assignment epoch of each active task, assigned or revoking
 public record TaskStanding(int epoch, int previousEpoch, Phase phase, TaskRoles assigned, TaskRoles revoking,
         Map<GroupTask, Integer> since) {
     /// The epochs by which a member joins, leaves, and leaves as a static one that will be back.
@@ -29,10 +29,10 @@ public record TaskStanding(int epoch, int previousEpoch, Phase phase, TaskRoles 
         UNREVOKED(2),
         /// It waits for tasks that others have to give up.
         UNRELEASED(3),
-        /// Of a later version: the member has to start anew.
+        /// A state written by a later version. The member is fenced and must rejoin.
         UNKNOWN(127);
 
-        /// In records.
+        /// The value in the member's current assignment record.
         public final byte code;
 
         Phase(int code) {
@@ -57,24 +57,24 @@ public record TaskStanding(int epoch, int previousEpoch, Phase phase, TaskRoles 
         return phase == Phase.STABLE && epoch == targetEpoch;
     }
 
-    /// Of a static member that has closed its tasks and will be back for them.
+    /// Returns the state of a static member that has left temporarily, and keeps its assignment.
     public TaskStanding away() {
         var longAgo = new HashMap<GroupTask, Integer>();
         for (GroupTask each : assigned.active()) longAgo.put(each, JOINS);
         return new TaskStanding(IS_AWAY, previousEpoch, Phase.STABLE, assigned, TaskRoles.NONE, longAgo);
     }
 
-    /// Of whoever takes the place of a member that is away.
+    /// Returns the state of the member that replaces an absent static member.
     public TaskStanding inherited() {
         return new TaskStanding(JOINS, JOINS, Phase.STABLE, assigned, TaskRoles.NONE, since);
     }
 
-    /// The next step.
+    /// Performs one reconciliation step towards the target.
     ///
-    /// A task that only changes its role stays with the member throughout, so that its stores stay open: a copy is
-    /// kept until the task is free to be run, and a task that is run no longer becomes a copy at once.
+    /// A task that only changes its role stays with the member, so that its stores stay open. A standby is kept until
+    /// it can become active, and an active task becomes a standby at once.
     ///
-    /// @param owned what the member says it has; null if it does not say
+    /// @param owned the tasks that the member reports; null if it sent none
     public TaskStanding towards(TaskRoles target, int targetEpoch, TaskRoles owned, Others others) {
         if (phase == Phase.UNREVOKED && (owned == null || owned.containsAny(revoking))) return this;
         Set<GroupTask> held = assigned.all();
@@ -91,7 +91,7 @@ public record TaskStanding(int epoch, int previousEpoch, Phase phase, TaskRoles 
         var standby = new HashSet<>(only(target.standby(), revokes ? held::contains : mayCopy));
         standby.addAll(only(target.active(), task -> held.contains(task) && !active.contains(task)));
         var next = new TaskRoles(active, standby, only(target.warmup(), revokes ? held::contains : mayCopy));
-        // Who inherits has no epoch of its own yet, and 0 would mean that it joins again.
+        // A replacement for a static member still has epoch 0, which would mean a rejoin, so it gets at least 1.
         if (revokes) return new TaskStanding(Math.max(epoch, 1), previousEpoch, Phase.UNREVOKED, next, going, since);
 
         var got = new HashMap<GroupTask, Integer>();

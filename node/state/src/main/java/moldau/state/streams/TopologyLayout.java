@@ -26,7 +26,7 @@ import moldau.wire.record.StreamsGroupTopologyValue.TopicInfo;
 /// @param missing the internal topics to be made, each with its number of partitions
 public record TopologyLayout(
         GroupTopology topology, Status obstacle, Map<String, Integer> partitions, List<TopicInfo> missing) {
-    /// Topics named in one sentence.
+    /// The most topics that a status message lists.
     private static final int NAMED_MAX = 3;
 
     /// @param existing the partitions of a topic; 0 if there is none of that name
@@ -39,7 +39,7 @@ public record TopologyLayout(
             return stopped(topology, GroupStatus.MISSING_SOURCE_TOPICS,
                     "The application reads topics that do not exist: " + some(absent) + ".");
         }
-        // Only a log can hold such a topology: members are refused with it.
+        // An invalid topology can come only from the log, because a member that joins with one is rejected.
         String fault = topology.fault();
         if (!fault.isEmpty()) return stopped(topology, GroupStatus.INCORRECTLY_PARTITIONED_TOPICS, fault);
         Map<String, Integer> counts = counts(topology, existing);
@@ -54,7 +54,7 @@ public record TopologyLayout(
         for (Subtopology each : topology.subtopologies()) {
             int tasks = largest(each, counts);
             for (TopicInfo changelog : each.stateChangelogTopics()) {
-                // A table's source may be its changelog, and is then not the group's to make.
+                // A table's source topic may serve as its changelog, and is then not an internal topic to create.
                 if (GroupTopology.inputs(each).contains(changelog.name())) continue;
                 internal.put(changelog.name(), changelog);
                 counts.merge(changelog.name(), tasks, Math::max);
@@ -87,7 +87,7 @@ public record TopologyLayout(
         return new TopologyLayout(topology, status.because(why), Map.of(), List.of());
     }
 
-    /// The first few of them, for a sentence.
+    /// Lists the first few names, for a message.
     public static String some(Collection<String> names) {
         return names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                 + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
@@ -112,7 +112,8 @@ public record TopologyLayout(
             if (each.partitions() > 0) counts.put(each.name(), each.partitions());
             else open.add(each.name());
         }
-        // Sub-topologies may write to each other, so a topic goes by what is known of its writer in its turn.
+        // Repeat until nothing changes, because the writer of a repartition topic may itself read one whose count is
+        // not known yet.
         boolean isAny = true;
         while (isAny && !open.isEmpty()) {
             isAny = false;
@@ -134,7 +135,9 @@ public record TopologyLayout(
         return most;
     }
 
-    /// @return why these cannot have one number of partitions; empty if they have it now
+    /// Gives co-partitioned topics the same count in `counts`.
+    ///
+    /// @return the error message if their fixed counts differ; otherwise empty
     private static String makeEqual(
             Set<String> joined, Map<String, TopicInfo> repartitions, Map<String, Integer> counts) {
         var fixed = new TreeMap<String, Integer>();

@@ -7,11 +7,11 @@ import moldau.wire.message.EndTxnRequest;
 import moldau.wire.message.EndTxnResponse;
 import moldau.wire.record.TransactionLogValue;
 
-/// EndTxn: commit or abort.
+/// Handles EndTxn, which commits or aborts a transaction.
 ///
-/// Since version 5 each end takes the producer to its next epoch (KIP-890), and so says whether a request is
-/// a repetition: then its epoch is the one before. A late one cannot end the transaction after. Before, the
-/// state alone has to tell.
+/// From version 5 on, every EndTxn bumps the producer epoch (KIP-890). A retry is then recognized by its previous
+/// epoch, and a delayed request cannot end the next transaction. With older versions, only the transaction's state
+/// identifies a retry.
 final class Endings {
     private static final int EPOCH_EACH_SINCE = 5;
     private static final int FENCED_SINCE = 2;
@@ -22,7 +22,7 @@ final class Endings {
         this.ids = ids;
     }
 
-    /// Whether an end now takes the producer to another id, which must be there when it is decided.
+    /// Whether the epoch is exhausted, so that the caller must allocate a new producer id before EndTxn is handled.
     boolean needsProducerId(String transactionalId) {
         TransactionLogValue value = ids.get(transactionalId);
         return value != null && Ids.isExhausted(value);
@@ -71,8 +71,8 @@ final class Endings {
         };
     }
 
-    /// Whether a producer that was told how its transaction ends is already in the one after, which cannot
-    /// begin here before that is complete.
+    /// Whether the request belongs to the producer's next transaction, which cannot start until the prepared one is
+    /// complete.
     private static boolean isNext(EndTxnRequest request, TransactionLogValue value) {
         if (value.clientTransactionVersion() < TransactionCoordinator.EPOCH_FOR_EACH) return false;
         return value.nextProducerId() == Ids.NO_PRODUCER
@@ -80,8 +80,8 @@ final class Endings {
                 : request.producerId() == value.nextProducerId() && request.producerEpoch() == 0;
     }
 
-    /// A producer that aborts need not know whether anything of the transaction has arrived. Its epoch ends
-    /// all the same, and with it whatever is still on the way.
+    /// Handles EndTxn without an ongoing transaction. An abort is accepted, because the producer cannot know whether
+    /// its writes arrived. It still bumps the epoch, which fences requests in flight.
     private static Decision<TransactionRecord, EndTxnResponse> nothingDone(
             EndTxnRequest request, TransactionLogValue value, long freshId, long wallMs) {
         if (request.committed()) return refuse(Errors.INVALID_TXN_STATE);
@@ -123,7 +123,7 @@ final class Endings {
         };
     }
 
-    /// Whether the state is what the request asks for.
+    /// Whether the state has the outcome, commit or abort, that the request asks for.
     private static boolean isOf(EndTxnRequest request, TransactionState state) {
         return request.committed() == (state == TransactionState.PREPARE_COMMIT
                 || state == TransactionState.COMPLETE_COMMIT);
@@ -138,13 +138,13 @@ final class Endings {
                 .withTransactionLastUpdateTimestampMs(wallMs);
     }
 
-    /// Ends what a producer has left open: its next epoch fences it (behaviours 63, 74).
+    /// Aborts an ongoing transaction, and bumps the epoch to fence its producer.
     static TransactionLogValue fenced(TransactionLogValue value, long wallMs) {
         assert Ids.state(value) == TransactionState.ONGOING : value;
         return prepared(value, false, wallMs).withProducerEpoch(Ids.next(value.producerEpoch()));
     }
 
-    /// All partitions have heard how the transaction ended.
+    /// Returns the complete state, once the markers have been written to all partitions.
     static TransactionLogValue completed(TransactionLogValue value, long wallMs) {
         TransactionState state = Ids.state(value);
         assert state.isPrepared() : state;

@@ -8,7 +8,7 @@ import moldau.wire.record.TransactionLogValue;
 
 /// All transactional ids of one coordinator partition: the last value of each.
 final class Ids {
-    /// Epochs of producers end one below the largest: that one only fences.
+    /// The highest epoch that a producer is given. `Short.MAX_VALUE` is reserved for fencing.
     static final short EPOCH_LAST = Short.MAX_VALUE - 1;
     static final long NO_PRODUCER = -1;
 
@@ -24,7 +24,7 @@ final class Ids {
         return values;
     }
 
-    /// In the order in which they were decided.
+    /// The transactions in a PREPARE state, oldest first.
     Collection<Prepared> prepared() {
         return prepared.values();
     }
@@ -54,7 +54,8 @@ final class Ids {
         return value.producerEpoch() > EPOCH_LAST;
     }
 
-    /// The largest epoch stays as it is. A log can hold an open transaction in it, which still has to be aborted.
+    /// Bumps an epoch, but not beyond the maximum: the log may hold an open transaction at that epoch, which must still
+    /// be aborted.
     static short next(short epoch) {
         return (short) Math.min(epoch + 1, Short.MAX_VALUE);
     }

@@ -10,12 +10,12 @@ import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.record.TransactionLogValue;
 
-/// InitProducerId: an instance of a producer takes over its transactional id. Its epoch fences those before
-/// it, and what they left open is aborted first.
+/// Handles InitProducerId for a transactional id. The new epoch fences earlier producer instances, whose open
+/// transaction is aborted first.
 ///
-/// An instance that comes back after an error says which epoch it had (KIP-360): only if nobody else has
-/// come in between does it get the next one. The end of its own transaction does not count as that, even if
-/// the coordinator aborted it (KIP-588).
+/// A producer that recovers from an error sends its current epoch (KIP-360), and gets the next one only if no other
+/// instance has taken over. An epoch bump at the end of its own transaction is no takeover, even if the coordinator
+/// aborted it (KIP-588).
 final class Instances {
     private static final int FENCED_SINCE = 4;
 
@@ -31,7 +31,8 @@ final class Instances {
         this.limits = limits;
     }
 
-    /// Whether the next instance gets another producer id, which must be there when it is decided.
+    /// Whether the caller must allocate a new producer id first, because the transactional id is new or its epoch is
+    /// exhausted.
     boolean needsProducerId(String transactionalId) {
         TransactionLogValue value = ids.get(transactionalId);
         return value == null || Ids.isExhausted(value);
@@ -78,7 +79,7 @@ final class Instances {
                 .withProducerId(freshId).withProducerEpoch((short) 0), given);
     }
 
-    /// Whether the current epoch follows the one that it comes back with, and no other instance has been given it.
+    /// Whether the request carries the previous epoch, and no other producer instance has been given the current one.
     private boolean hasEpochBefore(InitProducerIdRequest request, TransactionLogValue value) {
         Short before = epochBefore.get(request.transactionalId());
         if (before == null || before != request.producerEpoch()) return false;

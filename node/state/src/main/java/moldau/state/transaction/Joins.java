@@ -9,8 +9,8 @@ import moldau.wire.message.AddPartitionsToTxnResponse;
 import moldau.wire.record.TransactionLogValue;
 import moldau.wire.record.TransactionLogValue.TopicPartitions;
 
-/// Partitions become part of a transaction, and the first of them begins it. Producers ask, or since KIP-890
-/// the leaders to which they write, who may also ask only whether it is so.
+/// Handles AddPartitionsToTxn, whose first partition starts the transaction. It is sent by producers or, since KIP-890,
+/// by partition leaders, which may also just verify that a partition was added.
 final class Joins {
     private final Ids ids;
 
@@ -44,7 +44,8 @@ final class Joins {
     private static short check(AddPartitionsToTxnRequest.Transaction asked, TransactionLogValue value) {
         if (asked.transactionalId().isEmpty()) return Errors.INVALID_REQUEST;
         if (value == null) return Errors.INVALID_PRODUCER_ID_MAPPING;
-        // First of all: the producer may have been told the id it will have when this is complete.
+        // Check this before the producer id, because the producer may already use the new id that it gets on
+        // completion.
         if (Ids.state(value).isPrepared()) return Errors.CONCURRENT_TRANSACTIONS;
         if (value.producerId() != asked.producerId()) return Errors.INVALID_PRODUCER_ID_MAPPING;
         boolean isCurrent = value.producerEpoch() == asked.producerEpoch() && !Ids.onlyFences(value);

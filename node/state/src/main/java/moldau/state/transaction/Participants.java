@@ -26,7 +26,7 @@ final class Participants {
         return true;
     }
 
-    /// Both together, in an order that does not depend on who came first.
+    /// Returns the union of both, sorted by topic and partition.
     static List<TopicPartitions> and(List<TopicPartitions> some, Collection<TopicPartitions> more) {
         var byTopic = new TreeMap<String, TreeSet<Integer>>();
         if (some != null) some.forEach(each -> add(each, byTopic));

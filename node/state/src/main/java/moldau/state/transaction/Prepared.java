@@ -4,10 +4,10 @@ import java.util.List;
 import moldau.wire.record.TransactionLogValue;
 import moldau.wire.record.TransactionLogValue.TopicPartitions;
 
-/// A transaction that is decided and whose partitions are to be told.
+/// A transaction whose outcome is decided, and whose markers still have to be written.
 ///
-/// @param value as its PREPARE says
-/// @param offset of that record: once it is committed the decision stands
+/// @param value the value of its PREPARE record
+/// @param offset the offset of that record; once it is committed, the outcome is final
 public record Prepared(String transactionalId, TransactionLogValue value, long offset) {
     public boolean committed() {
         return value.transactionStatus() == TransactionState.PREPARE_COMMIT.id();

@@ -18,14 +18,13 @@ import moldau.wire.message.ListTransactionsRequest;
 import moldau.wire.message.ListTransactionsResponse;
 import moldau.wire.record.TransactionLogValue;
 
-/// The coordinator of the transactional ids that fall on one partition of `__transaction_state`.
+/// The coordinator of the transactional ids that map to one partition of `__transaction_state`.
 ///
-/// One method for each api, each a decision. Who hosts it tells the time before each question
-/// ([#calendar]), has a fresh producer id at hand where one [#needsProducerId] or [#needsNextProducerId], and
-/// tells the partitions of everything that is [#prepared] and committed how it ended; then it says
-/// [#completed].
+/// Each API has one method, which returns a [Decision]. The caller sets the time before each request ([#calendar]), and
+/// supplies a new producer id if [#needsProducerId] or [#needsNextProducerId] says so. Once the record of a [#prepared]
+/// transaction is committed, the caller writes its markers and then calls [#completed].
 public final class TransactionCoordinator implements Machine<TransactionRecord> {
-    /// What records call a producer whose every transaction has an epoch of its own (KIP-890).
+    /// The client transaction version of a producer whose epoch is bumped with every transaction (KIP-890).
     public static final short EPOCH_FOR_EACH = 2;
 
     private final TransactionLimits limits;
@@ -54,7 +53,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         descriptions = new Descriptions(ids);
     }
 
-    /// What time it is, by the clock of timers and by the calendar.
+    /// Sets the current time, by the monotonic clock and by the wall clock.
     public void calendar(long nowMs, long wallMs) {
         this.wallMs = wallMs;
         wallAheadMs = wallMs - nowMs;
@@ -92,9 +91,9 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         return ids.prepared();
     }
 
-    /// All partitions have heard how `transaction` ended.
+    /// Completes a transaction after its markers have been written to all partitions.
     ///
-    /// @return answered with whether that was news
+    /// @return a decision whose answer is false if the transaction has already moved on
     public Decision<TransactionRecord, Boolean> completed(Prepared transaction) {
         TransactionLogValue value = ids.get(transaction.transactionalId());
         if (value != transaction.value()) return Decision.answer(false);

@@ -7,11 +7,11 @@ package moldau.state.transaction;
 /// @param idExpirationMs how long an idle transactional id is remembered
 /// @param expiryCheckMs how often those are looked for that were idle for so long
 public record TransactionLimits(int timeoutMsMax, int timeoutCheckMs, int idExpirationMs, int expiryCheckMs) {
-    /// Kafka's.
+    /// Apache Kafka's defaults.
     public static final TransactionLimits DEFAULT =
             new TransactionLimits(900_000, 10_000, 604_800_000, 3_600_000);
 
-    /// More in one batch might not fit into the log's. The rest follows [#RETRY_MS] later.
+    /// The most records that one tick writes, so that they fit into a batch. The rest follows [#RETRY_MS] later.
     static final int RECORDS_MAX = 500;
     static final int RETRY_MS = 10;
 

@@ -2,7 +2,7 @@ package moldau.state.transaction;
 
 import moldau.wire.record.TransactionLogValue;
 
-/// What became of a transactional id.
+/// A record of `__transaction_state`.
 ///
-/// @param value null: the id is forgotten
+/// @param value null for a tombstone
 public record TransactionRecord(String transactionalId, TransactionLogValue value) {}

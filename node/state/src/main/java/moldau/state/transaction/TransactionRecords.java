@@ -15,7 +15,7 @@ import moldau.wire.record.TransactionLogValue;
 /// ```
 public final class TransactionRecords {
     private static final short KEY_TYPE = 0;
-    /// The first version with room for later fields, written since `transaction.version` 1.
+    /// The first value version with tagged fields, written from `transaction.version` 1 on.
     private static final short FLEXIBLE = 1;
 
     private TransactionRecords() {}

@@ -1,6 +1,6 @@
 package moldau.state.transaction;
 
-/// Where a transactional id stands. The numbers are those of the log.
+/// The state of a transactional id. The ordinals are the codes in the transaction log.
 public enum TransactionState {
     EMPTY("Empty"),
     ONGOING("Ongoing"),
@@ -40,7 +40,7 @@ public enum TransactionState {
         return (byte) ordinal();
     }
 
-    /// Decided, and not yet known to all partitions.
+    /// Whether the outcome is decided, but the markers are not all written yet.
     boolean isPrepared() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }

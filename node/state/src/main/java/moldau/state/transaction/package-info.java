@@ -8,7 +8,7 @@
 ///                        └────────────── InitProducerId; the next partition: ONGOING ──────────┘
 /// ```
 ///
-/// Read [TransactionCoordinator] first. What is remembered of an id is the value of its last record, and
-/// nothing else counts. PREPARE is the decision: from then on it is told to all partitions, as often as it
-/// takes, and COMPLETE says that all have heard.
+/// Read [TransactionCoordinator] first. The state of a transactional id is the value of its latest record. A PREPARE
+/// record decides the outcome. Markers are then sent to all partitions until each has one, and a COMPLETE record
+/// follows.
 package moldau.state.transaction;

@@ -12,7 +12,7 @@ import java.lang.constant.ConstantDescs;
 import java.util.Set;
 import moldau.schema.backport.CodeChanges;
 
-/// The classes with which programs begin. Before one of them is used, `ApacheBeside` has a look at the class path.
+/// Instruments the entry-point classes, so that `ApacheBeside` checks the class path before one of them is used.
 final class Entrances {
     private static final ClassDesc LOOKOUT = ClassDesc.of("moldau.swap.ApacheBeside");
     private static final Set<String> NAMES = Set.of(
@@ -26,7 +26,8 @@ final class Entrances {
 
     private Entrances() {}
 
-    /// The class as it is, or with the look at the start of its static initializer.
+    /// Inserts the class path check into the static initializer of an entry-point class. Other classes are returned
+    /// unchanged.
     static byte[] watched(String name, byte[] classFile) {
         if (!NAMES.contains(name)) return classFile;
         ClassModel model = ClassFile.of().parse(classFile);

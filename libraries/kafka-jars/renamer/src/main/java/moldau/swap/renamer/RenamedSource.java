@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 final class RenamedSource {
     static final String JAVA = ".java";
     private static final Pattern PACKAGE = Pattern.compile("^package ([\\w.]+);", Pattern.MULTILINE);
-    /// [SwapNames] knows a package at the end of a text only, which here is where a literal ends.
+    /// Splits the source before each quote, because [SwapNames] recognizes a bare package name only at the end of a
+    /// text.
     private static final Pattern BEFORE_QUOTE = Pattern.compile("(?=\")");
 
     private RenamedSource() {}
@@ -23,7 +24,8 @@ final class RenamedSource {
         String from = declared.group(1);
         String to = packageOf(newName(from, file));
         var line = new StringBuilder("package " + to + ";");
-        // Neighbours that go to another package have to be imported, and there is no other line to spare for it.
+        // Classes of the same package that move elsewhere need imports. These go on the package line, to keep the line
+        // numbers.
         try (Stream<Path> neighbours = Files.list(file.getParent())) {
             for (Path each : neighbours.filter(path -> path.toString().endsWith(JAVA)).sorted().toList()) {
                 String name = newName(from, each);
@@ -33,7 +35,7 @@ final class RenamedSource {
         return renamed(source.substring(0, declared.start())) + line + renamed(source.substring(declared.end()));
     }
 
-    /// An import of the same simple name hides the neighbour.
+    /// Whether the source refers to this class of its own package, and does not import another of the same name.
     private static boolean uses(String source, String neighbour) {
         return Pattern.compile("\\b" + neighbour + "\\b").matcher(source).find()
                 && !Pattern.compile("\nimport [\\w.]+\\." + neighbour + ";").matcher(source).find();

@@ -33,7 +33,7 @@ public final class Renamer {
         }
     }
 
-    /// A class that has left the source must leave the jar too.
+    /// Empties the output folder, so that a class that was deleted from the source does not stay in the jar.
     private void forgetEarlierClasses() throws IOException {
         if (!Files.exists(folder)) return;
         try (Stream<Path> files = Files.walk(folder)) {
@@ -56,7 +56,8 @@ public final class Renamer {
         }
     }
 
-    /// What tells of the module's own jar is not, nor is the simulated machine.
+    /// Whether a file belongs in the replacement jar. The simulator does not, nor does `META-INF` apart from service
+    /// files.
     private static boolean isForPrograms(String path) {
         return path.startsWith("META-INF/") ? path.startsWith(SERVICES) : !path.startsWith("moldau/base/sim/");
     }

@@ -57,7 +57,7 @@ final class SupplierBridges {
     private SupplierBridges() {}
 
     static byte[] bridged(String name, byte[] classFile) {
-        // Few classes speak of suppliers at all, and only those are worth taking apart.
+        // Skip the parsing of classes that do not mention a processor supplier, which most do not.
         if (!new String(classFile, ISO_8859_1).contains("ProcessorSupplier")) return classFile;
         ClassModel model = ClassFile.of().parse(classFile);
         for (Supplied each : SUPPLIED) {
@@ -92,7 +92,7 @@ final class SupplierBridges {
         suppliedBy(element).ifPresentOrElse(supplied -> {
             var lambda = (InvokeDynamicInstruction) element;
             var arguments = new ArrayList<ConstantDesc>(lambda.bootstrapArgs());
-            // The first that LambdaMetafactory is told is the type of the method to implement.
+            // The first bootstrap argument of LambdaMetafactory is the type of the method to implement.
             arguments.set(0, supplied.erasedGet());
             code.invokedynamic(DynamicCallSiteDesc.of(lambda.bootstrapMethod(), GET, lambda.typeSymbol(),
                     arguments.toArray(ConstantDesc[]::new)));

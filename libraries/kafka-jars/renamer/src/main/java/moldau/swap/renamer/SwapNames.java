@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 /// What a class of ours is called in the jars that stand in for Apache's. What programs see gets Apache's name. All
 /// else moves under `moldau.swap`, so that our ordinary jars can be on the same class path.
 public final class SwapNames {
-    /// A class with dots or slashes, or a text that is a package and its last dot. Settings such as
-    /// `moldau.streams.assignor` are neither.
+    /// Matches one of our class names, with dots or slashes, or a package prefix at the end of the text. It does not
+    /// match settings such as `moldau.streams.assignor`.
     private static final Pattern OURS = Pattern.compile(
             "moldau([./])(?:base|wire|client|streams)\\1(?:[a-z][a-z0-9]*\\1)*(?:[A-Z]\\w*|package-info|$)");
 

@@ -1,2 +1,2 @@
-/// Build time only: makes of our compiled client and Streams the classes that stand in for Apache's.
+/// The build step that renames our compiled client and Streams classes, so that they can replace Apache's.
 package moldau.swap.renamer;

@@ -16,7 +16,7 @@ public final class AssignmentPace {
         return ageMs < 0 ? 0 : Math.max(0, intervalMs - ageMs);
     }
 
-    /// The heartbeat interval of a member that can expect news in `waitMs`.
+    /// Returns the heartbeat interval for a member whose assignment is expected in `waitMs`.
     public static int heartbeatIntervalMs(long waitMs, int usualMs) {
         return (int) Math.min(usualMs, Math.max(HEARTBEAT_INTERVAL_MS_MIN, waitMs));
     }

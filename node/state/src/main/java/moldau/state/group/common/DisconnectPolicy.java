@@ -1,6 +1,6 @@
 package moldau.state.group.common;
 
-/// What the broker's settings allow [MemberConnections] to do, and who hears of it.
+/// The settings for removing disconnected members in [MemberConnections], and a callback for each removal.
 public interface DisconnectPolicy {
     /// Which disconnected members may be removed before their session ends.
     enum Removable {

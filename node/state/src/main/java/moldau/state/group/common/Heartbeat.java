@@ -2,11 +2,11 @@ package moldau.state.group.common;
 
 import moldau.wire.Errors;
 
-/// Who sends a heartbeat to a consumer, share or streams group, with the checks that the three protocols have in
-/// common. Each check returns null if it passes.
+/// The sender of a heartbeat to a consumer, share or streams group, with the validation that the three protocols share.
+/// Each check returns null if it passes.
 ///
-/// @param instanceId null unless the member is a static one
-/// @param rackId null if the member names none
+/// @param instanceId null unless the member is static
+/// @param rackId null if the member has none
 public record Heartbeat(String groupId, String memberId, String instanceId, String rackId, int epoch) {
     /// The epoch of a member that joins.
     public static final int JOINS = 0;

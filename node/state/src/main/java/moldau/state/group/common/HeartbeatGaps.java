@@ -1,7 +1,8 @@
 package moldau.state.group.common;
 
-/// The heartbeat interval of a classic member, which does not tell it: the longest of the recent gaps. One gap is not
-/// enough, because a late heartbeat is followed by an early one, and some clients send their first one at once.
+/// Estimates a classic member's heartbeat interval, which the protocol does not carry, as the longest of the recent
+/// gaps. One gap is not enough, because a late heartbeat is followed by an early one, and some clients send their first
+/// one at once.
 final class HeartbeatGaps {
     static final long UNKNOWN = -1;
     /// A long gap is remembered for at least this many heartbeats, and at most twice as many.

@@ -23,14 +23,15 @@ import moldau.state.group.common.DisconnectPolicy.Terms;
 public final class MemberConnections {
     /// How long a member has at least to connect again.
     static final int RECONNECT_MS = 2_000;
-    /// The heartbeat interval of Moldau's clients, with which a heartbeat is missed within [#RECONNECT_MS] or so.
+    /// The shorter heartbeat interval that is given to Moldau's clients, so that a missed heartbeat shows within about
+    /// [#RECONNECT_MS].
     private static final int HASTENED_INTERVAL_MS = 1_000;
     /// A heartbeat is missed when it is this late, plus a quarter of the interval.
     private static final int SLACK_MS = 1_000;
-    /// How often a due member is looked at while no other is connected. A tick that is later than this shows that the
-    /// broker itself has stalled, and may have heartbeats to read.
+    /// How often a removal is reconsidered while no other member is connected. A tick that is later than this shows
+    /// that the broker itself has stalled, and may have unread heartbeats.
     private static final int LOOK_MS = 500;
-    /// The others are asked to come this long after a member is due.
+    /// The other members are told to send their next heartbeat this long after an expected removal.
     private static final int AFTER_REMOVAL_MS = 50;
     private static final int SWEEP_COUNT_MIN = 64;
     private static final Comparator<Contact> BY_DEADLINE =
@@ -59,7 +60,7 @@ public final class MemberConnections {
         }
     }
 
-    /// What was last heard under one member id.
+    /// The connection state and the latest request of one member id.
     private static final class Contact {
         final OfGroup group;
         final String memberId;
@@ -111,18 +112,19 @@ public final class MemberConnections {
             contact.gaps.beat(caller.nowMs());
             contact.intervalMs = contact.gaps.intervalMs();
         }
-        // A client that closes asks for this last, so its connection may be gone by now.
+        // A closing client sends this as its last request, so its connection may already be gone.
         if (keepsSession && byGroup.get(groupId) instanceof OfGroup group
                 && group.byMember.get(memberId) instanceof Contact known) {
             known.keepsSession = true;
         }
     }
 
-    /// An accepted heartbeat of a protocol in which the coordinator sets the interval.
+    /// Records an accepted heartbeat of a protocol in which the coordinator sets the interval.
     ///
-    /// @param intervalMs what the group would tell the member
-    /// @param isFixed whether the member has to be told exactly that
-    /// @return what to tell it. While another member is awaited, that brings it back when the partitions are free.
+    /// @param intervalMs the group's heartbeat interval
+    /// @param isFixed whether that interval must not be shortened
+    /// @return the interval for the response. If another member is about to be removed, it ends just after that
+    ///     removal.
     public int paced(Caller caller, String groupId, String memberId, int intervalMs, boolean isFixed) {
         Group group = groups.get(groupId);
         GroupType protocol = group == null ? GroupType.CONSUMER : group.type();
@@ -130,7 +132,7 @@ public final class MemberConnections {
         boolean hastens = !isFixed && caller.connection().reconnectsAtOnce()
                 && policy.terms(groupId, protocol).hastensHeartbeats();
         int toldMs = hastens ? Math.min(intervalMs, HASTENED_INTERVAL_MS) : intervalMs;
-        // This response may be lost, and then the member goes by the one before.
+        // Expect the longer of the two intervals, because the member keeps the previous one if this response is lost.
         contact.intervalMs = Math.max(toldMs, contact.toldIntervalMs);
         contact.toldIntervalMs = toldMs;
         if (isFixed || contact.group.awaited.isEmpty()) return toldMs;
@@ -171,7 +173,8 @@ public final class MemberConnections {
         });
     }
 
-    /// Forgets the ids that are no members. It runs whenever their number has doubled, which bounds them.
+    /// Drops the contacts that are not group members. It runs whenever the number of contacts has doubled, which bounds
+    /// their memory.
     private void sweep() {
         for (OfGroup each : byGroup.values()) {
             Group group = groups.get(each.id);
@@ -231,7 +234,8 @@ public final class MemberConnections {
         return awaited.isEmpty() ? Machine.NEVER : awaited.first().deadlineMs;
     }
 
-    /// Ends the sessions that are due. Their groups remove the members when their alarms ring.
+    /// Ends the sessions of disconnected members whose deadline has passed. The groups' session timers then remove
+    /// them.
     public void tick(long nowMs) {
         while (nextDeadlineMs() <= nowMs) {
             Contact due = awaited.first();
@@ -242,8 +246,8 @@ public final class MemberConnections {
         }
     }
 
-    /// When a proxy comes back, the first member to reconnect must leave the others time to do so. Their
-    /// backoffs have doubled again and again, so they may need as long as the outage has lasted.
+    /// Whether another member has been connected long enough to prove that the coordinator is reachable. After a proxy
+    /// outage, exponential backoff may delay the other reconnects for as long as the outage lasted.
     private static boolean hasWitness(Contact due, long nowMs) {
         if (due.group.connected.isEmpty()) return false;
         Contact witness = due.group.connected.getFirst();

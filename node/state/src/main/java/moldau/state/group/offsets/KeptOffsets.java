@@ -35,7 +35,7 @@ public final class KeptOffsets {
         return partition.topic().startsWith(PREFIX);
     }
 
-    /// The offset that a topic in use had when it was deleted, until a move has brought it back.
+    /// Returns the committed offset of an undeleted topic that is still stored under `deleted:<topic id>`.
     ///
     /// @return null if there is none
     static CommittedOffset notYetBack(Offsets offsets, String group, Uuid topicId, int index) {
@@ -115,7 +115,7 @@ public final class KeptOffsets {
             if (name == null && topics.kept(id) != null) return;
             CommittedOffset there = name == null ? null : offsets.get(group, new Partition(name, from.index()));
             if (name != null && isPending(group, new Partition(name, from.index()))) return;
-            // The offset of another topic that had the name meanwhile leaves first, if that topic is kept too.
+            // If another deleted but kept topic has an offset under this name, wait until that one has been moved away.
             if (there != null && there.isOfAnother(id) && topics.kept(there.topicId()) != null) return;
             if (name != null && (there == null || there.isOfAnother(id))) {
                 to.add(Records.offset(group, name, from.index(), committed.value()));

@@ -3,7 +3,7 @@ package moldau.state.group.share;
 import java.util.List;
 import moldau.state.share.StateQuestion;
 
-/// An answer, and what share coordinators are to be asked on a group's behalf. What came of it is told to
+/// A response, together with the requests to send to share coordinators on the group's behalf. Pass their results to
 /// [ShareOffsets#errandsDone].
 public record ShareErrands<A>(A answer, List<StateQuestion> questions) {
     static <A> ShareErrands<A> none(A answer) {

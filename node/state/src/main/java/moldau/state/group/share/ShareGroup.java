@@ -32,7 +32,7 @@ import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
 /// A share group (KIP-932) as its records have it. Partitions are not owned, so nothing is ever revoked: a member
 /// goes straight to its target.
 public final class ShareGroup implements Group {
-    /// Of a group that nobody has joined yet.
+    /// The epoch of a group that no member has joined yet.
     private static final int FIRST_EPOCH = 1;
 
     private final String id;
@@ -50,7 +50,7 @@ public final class ShareGroup implements Group {
     @NotReplayed("Timers start again with each leader.")
     private long errandsEndMs = Long.MIN_VALUE;
 
-    /// What a member was told last.
+    /// A member's current epoch and assignment.
     record Standing(int epoch, int previousEpoch, Assignment assignment) {
         static final Standing NEW = new Standing(0, -1, Assignment.NONE);
     }
@@ -81,7 +81,7 @@ public final class ShareGroup implements Group {
         }
     }
 
-    /// Nothing of it is left in the log.
+    /// Whether every record of the group has been deleted by a tombstone.
     public boolean isGone() {
         return head == null && targetHead == null && topics == null
                 && members.isEmpty() && standings.isEmpty() && targets.isEmpty();
@@ -104,7 +104,7 @@ public final class ShareGroup implements Group {
         return head == null ? FIRST_EPOCH : head.epoch();
     }
 
-    /// Of the topics that its members read, when the epoch began.
+    /// The metadata hash of the subscribed topics at the start of the group epoch.
     long digest() {
         return head == null ? 0 : head.metadataHash();
     }
@@ -139,7 +139,7 @@ public final class ShareGroup implements Group {
         return names;
     }
 
-    /// Whether neither it nor its topics have changed since it was found to need nothing.
+    /// Whether the group was found up to date, and neither it nor its topics have changed since.
     boolean isChecked() {
         return isChecked;
     }
@@ -148,7 +148,7 @@ public final class ShareGroup implements Group {
         isChecked = is;
     }
 
-    /// Whether share coordinators have been asked for something on its behalf, and may still answer.
+    /// Whether requests to share coordinators are in flight for this group, and have not timed out.
     boolean awaitsErrands(long nowMs) {
         return nowMs < errandsEndMs;
     }

@@ -19,8 +19,7 @@ import moldau.wire.record.ShareGroupTargetAssignmentMemberValue;
 import moldau.wire.record.ShareGroupTargetAssignmentMetadataKey;
 import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
 
-/// The records of share groups: from what we know to what is written, and back. A null in place of what is written
-/// makes a tombstone.
+/// Converts between a share group's state and its records in `__consumer_offsets`. A null value makes a tombstone.
 final class ShareGroupRecords {
     /// The one state that members of share groups have.
     private static final byte STABLE = 0;

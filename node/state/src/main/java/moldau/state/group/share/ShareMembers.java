@@ -30,8 +30,7 @@ import moldau.wire.message.ShareGroupHeartbeatResponse;
 import moldau.wire.record.ShareGroupMemberMetadataValue;
 import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
 
-/// Who is in a share group and reads what: the heartbeat, which is all that members send to their coordinator,
-/// and descriptions.
+/// Manages the members and assignments of share groups, by handling ShareGroupHeartbeat and ShareGroupDescribe.
 public final class ShareMembers {
     private static final int MEMBER_ID_LENGTH_MAX = 36;
 
@@ -57,7 +56,7 @@ public final class ShareMembers {
         this.alarms = alarms;
     }
 
-    /// Whether a member may call itself so.
+    /// Whether the text is a valid member id.
     public static boolean isMemberId(String text) {
         return text != null && !text.isBlank() && text.length() <= MEMBER_ID_LENGTH_MAX;
     }
@@ -77,9 +76,9 @@ public final class ShareMembers {
         };
     }
 
-    /// Why `id` is no share group.
+    /// Returns the error message for an id that is not a share group.
     ///
-    /// @param found what it is instead; null if nothing
+    /// @param found the group of another type that has this id, or null
     static String missing(String id, Group found) {
         return found == null ? "Group " + id + " not found." : "Group " + id + " is not a share group.";
     }
@@ -113,7 +112,8 @@ public final class ShareMembers {
         return fenced == null ? subscribe(group, beat) : refuse(fenced);
     }
 
-    /// First step: what the member says of itself. Other wishes begin an epoch.
+    /// First step of a heartbeat: stores the member's metadata. A new member or a changed subscription bumps the group
+    /// epoch.
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> subscribe(ShareGroup group, Beat beat) {
         ShareGroupMemberMetadataValue before = group.members().get(beat.member());
         ShareGroupHeartbeatRequest request = beat.request;
@@ -134,7 +134,8 @@ public final class ShareMembers {
         return Decision.first(records, () -> follow((ShareGroup) groups.get(group.id()), beat));
     }
 
-    /// Second step: the group follows its topics and members.
+    /// Second step of a heartbeat: renews the session, and updates the group epoch and target assignment if topics or
+    /// members have changed.
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> follow(ShareGroup group, Beat beat) {
         long sessionEndMs = beat.caller.nowMs() + beat.limits.sessionTimeoutMs();
         group.keep(beat.member(), sessionEndMs);
@@ -153,7 +154,7 @@ public final class ShareMembers {
         Assignment ready = shared.initialized().only(read::contains);
         long digest = TopicDigest.of(names, topics);
         int epoch = group.epoch();
-        // New partitions begin an epoch when they can be given out, and not one before that too.
+        // New partitions bump the epoch only once they are initialized and can be assigned, which avoids a second bump.
         boolean hasChanged = digest != group.digest() && shared.initializing().isEmpty();
         if (hasChanged || epoch == group.targetEpoch() && !ready.equals(targeted(group))) {
             records.add(ShareGroupRecords.nextEpoch(group, digest));
@@ -169,14 +170,15 @@ public final class ShareMembers {
         });
     }
 
-    /// All partitions that somebody is to read.
+    /// All partitions in the members' target assignments.
     private static Assignment targeted(ShareGroup group) {
         var all = new Assignment.Growing();
         for (Assignment each : group.targets().values()) each.byTopic().forEach(all::add);
         return all.build();
     }
 
-    /// How long the next assignment has to wait. Where nobody reads anything, nobody is disturbed by one.
+    /// How long the next assignment must wait. There is no wait while nothing is assigned, because no member is
+    /// disrupted.
     private static long pauseMs(ShareGroup group, Beat beat) {
         return targeted(group).isEmpty() ? 0
                 : AssignmentPace.pauseMs(group.targetWallMs(), beat.caller.wallMs(),
@@ -200,7 +202,7 @@ public final class ShareMembers {
         return ids;
     }
 
-    /// Last step: the member is told its target.
+    /// Last step of a heartbeat: moves the member to its target assignment, and builds the response.
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> tell(
             ShareGroup group, Beat beat, boolean isSettled) {
         ShareGroup.Standing before = group.standing(beat.member());
@@ -209,7 +211,8 @@ public final class ShareMembers {
         int epoch = group.targetEpoch();
         var now = new ShareGroup.Standing(
                 epoch, epoch == before.epoch() ? before.previousEpoch() : before.epoch(), target);
-        // Who names its topics or is in an earlier epoch may have missed an answer.
+        // Resend the assignment if the member sent its subscription or an old epoch, because it may have missed a
+        // response.
         boolean isNews = !target.equals(before.assignment())
                 || beat.request.subscribedTopicNames() != null || beat.request.memberEpoch() != before.epoch();
         int intervalMs = isSettled ? beat.limits.heartbeatIntervalMs() : soonMs(group, beat);
@@ -224,7 +227,8 @@ public final class ShareMembers {
                 new ShareErrands<>(answer, isSettled ? List.of() : errands(group, beat)));
     }
 
-    /// When something is about to change. If that takes long, members ask less and less often.
+    /// Returns a shorter heartbeat interval while the assignment is about to change. It grows the longer the change
+    /// takes.
     private static int soonMs(ShareGroup group, Beat beat) {
         long pauseMs = pauseMs(group, beat);
         long waitMs = pauseMs > 0 ? pauseMs : (beat.caller.wallMs() - group.targetWallMs()) / 4;
@@ -263,7 +267,7 @@ public final class ShareMembers {
     public void tick(ShareGroup group, Turn turn) {
         List<String> silent = group.silentMembers(turn.nowMs);
         if (silent.isEmpty()) return;
-        // In case the records cannot be written.
+        // Schedule a retry, in case the removal cannot be written.
         for (String each : silent) group.keep(each, turn.nowMs + GroupLimits.RETRY_MS);
         without(group, silent).forEach(turn::write);
     }

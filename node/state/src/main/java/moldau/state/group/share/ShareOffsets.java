@@ -22,16 +22,16 @@ import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
-/// The group coordinator's part in describing, setting and deleting how far a share group is. The progress itself
-/// is with share coordinators: this says whether they may be asked, and what.
+/// The group coordinator's part in describing, altering and deleting a share group's offsets. Share coordinators store
+/// the offsets, so this class validates the operation and builds the requests to them.
 public final class ShareOffsets {
     private final ShareLimits.OfGroup limits;
     private final Groups groups;
     private final Topics topics;
 
-    /// Whether the group allows it.
+    /// Whether the group coordinator permits the operation.
     ///
-    /// @param why words for `error`, or null
+    /// @param why the error message, or null
     public record Leave(short error, String why) {
         public static final Leave GRANTED = new Leave(Errors.NONE, null);
     }
@@ -42,7 +42,7 @@ public final class ShareOffsets {
         this.topics = topics;
     }
 
-    /// Summaries of all partitions that the group has begun with; a group that is not there has none.
+    /// Builds the summary requests for all initialized partitions of the group. An unknown group has none.
     public Decision<GroupRecord, ShareErrands<Leave>> describe(String id) {
         Group found = groups.get(id);
         if (found == null) return Decision.answer(ShareErrands.none(Leave.GRANTED));
@@ -56,10 +56,10 @@ public final class ShareOffsets {
         return Decision.answer(new ShareErrands<>(Leave.GRANTED, questions));
     }
 
-    /// Puts a group without members to other offsets, and makes it if there is none. That begins an epoch, by which
-    /// leaders that still have the old progress in memory are refused.
+    /// Resets the offsets of an empty group, and creates the group if needed. This bumps the epoch, which fences
+    /// partition leaders that still have the old state in memory.
     ///
-    /// @param starts of partitions that exist
+    /// @param starts the new state, for partitions that exist
     public Decision<GroupRecord, ShareErrands<Leave>> alter(
             Caller caller, String id, Map<SharePartitionKey, ShareProgress> starts) {
         if (id.isBlank()) return refuse(Errors.INVALID_GROUP_ID, "A share group needs an id.");
@@ -91,7 +91,7 @@ public final class ShareOffsets {
                 });
     }
 
-    /// Begins to forget topics of a group without members. Those it knows nothing of get no questions.
+    /// Starts deleting an empty group's state for the selected topics. Topics for which it has no state are skipped.
     public Decision<GroupRecord, ShareErrands<Leave>> delete(Caller caller, String id, Predicate<Uuid> which) {
         if (!(groups.get(id) instanceof ShareGroup group)) return notFound(id);
         if (!group.isEmpty()) return notEmpty(id);
@@ -130,8 +130,8 @@ public final class ShareOffsets {
         return Decision.of(changed(group, shared), Leave.GRANTED);
     }
 
-    /// A topic that is new to the group begins where its settings say; a partition added to a known one at its
-    /// first record, so that none is skipped.
+    /// Builds the request that initializes a share partition. A topic that is new to the group starts where the group's
+    /// settings say. A partition added to a known topic starts at offset 0, so that no record is skipped.
     static StateQuestion beginning(ShareGroup group, Uuid topic, int partition) {
         boolean isKnown = !group.topics().initialized().of(topic).isEmpty();
         return new StateQuestion.Initialize(

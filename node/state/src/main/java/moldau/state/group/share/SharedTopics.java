@@ -13,10 +13,11 @@ import moldau.wire.record.ShareGroupStatePartitionMetadataValue;
 import moldau.wire.record.ShareGroupStatePartitionMetadataValue.DeletingTopic;
 import moldau.wire.record.ShareGroupStatePartitionMetadataValue.TopicPartitions;
 
-/// For which partitions share coordinators keep a group's progress, are asked to begin with it, or to forget it.
-/// The wish is logged before they are asked, so that whatever a crash interrupts is found and finished.
+/// The partitions whose share state is being initialized or is initialized, and the topics whose state is being
+/// deleted. The intent is logged before share coordinators are contacted, so that work interrupted by a crash is
+/// resumed.
 ///
-/// @param initialized only these are given to members
+/// @param initialized only these are assigned to members
 public record SharedTopics(Assignment initializing, Assignment initialized, SortedSet<Uuid> deleting) {
     static final SharedTopics NONE = new SharedTopics(Assignment.NONE, Assignment.NONE, new TreeSet<>());
 
@@ -41,7 +42,7 @@ public record SharedTopics(Assignment initializing, Assignment initialized, Sort
         return new SharedTopics(initializing.only(exists), initialized.only(exists), left);
     }
 
-    /// Of [#existing] ones.
+    /// Converts this to its record value. Call [#existing] first, because every topic needs a name.
     ShareGroupStatePartitionMetadataValue value(Topics topics) {
         return new ShareGroupStatePartitionMetadataValue(rows(initializing, topics), rows(initialized, topics),
                 deleting.stream().map(id -> new DeletingTopic(id, topics.lastName(id))).toList());
@@ -62,14 +63,14 @@ public record SharedTopics(Assignment initializing, Assignment initialized, Sort
         return all;
     }
 
-    /// With all partitions of a topic under way that are not initialized.
+    /// Returns a copy in which all uninitialized partitions of the topic are marked as initializing.
     SharedTopics initializing(Uuid topic, int partitionCount) {
         var more = copy(initializing);
         for (int i = 0; i < partitionCount; i++) if (!initialized.contains(topic, i)) more.add(topic, i);
         return new SharedTopics(more.build(), initialized, deleting);
     }
 
-    /// With those of `partitions` initialized that are still meant to be.
+    /// Returns a copy in which `partitions` are initialized, if they are still marked as initializing.
     SharedTopics initialized(Uuid topic, Set<Integer> partitions) {
         var waiting = copy(initializing.only(id -> !id.equals(topic)));
         var done = copy(initialized);

@@ -25,8 +25,8 @@ public final class SimpleAssignor {
         this.before = before;
     }
 
-    /// @param wishes the topics that each member reads
-    /// @param partitions what there is to give
+    /// @param wishes the subscribed topics of each member
+    /// @param partitions the partitions to assign
     public static Map<String, Assignment> assign(
             SortedMap<String, Set<Uuid>> wishes, Assignment partitions, Map<String, Assignment> before) {
         var assignor = new SimpleAssignor(before);

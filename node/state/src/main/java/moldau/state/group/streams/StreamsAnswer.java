@@ -4,9 +4,9 @@ import java.util.List;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.record.StreamsGroupTopologyValue.TopicInfo;
 
-/// What comes of a heartbeat in a streams group.
+/// The result of a streams group heartbeat.
 ///
-/// @param missing internal topics that the broker is to make in the member's name
+/// @param missing the internal topics that the broker must create on the member's behalf
 public record StreamsAnswer(StreamsGroupHeartbeatResponse response, List<TopicInfo> missing) {
     /// The response to a heartbeat that is refused.
     public static StreamsGroupHeartbeatResponse refusal(short error, String why) {

@@ -25,7 +25,7 @@ import moldau.wire.record.StreamsGroupMetadataValue;
 import moldau.wire.record.StreamsGroupMetadataValue.LastAssignmentConfig;
 import moldau.wire.record.StreamsGroupTargetAssignmentMetadataValue;
 
-/// What follows from the heartbeat of a member that its streams group knows.
+/// Updates the assignment of a streams group when a known member sends a heartbeat, and builds the response.
 ///
 /// ```
 ///   group epoch ──────────► target assignment ──────► the member's next step ──► answer
@@ -35,7 +35,7 @@ import moldau.wire.record.StreamsGroupTargetAssignmentMetadataValue;
 public final class StreamsAssignments {
     /// The one setting that assignments depend on, as the group's record names it.
     private static final String STANDBYS = "num.standby.replicas";
-    /// Members are told to report offsets, and of tags that they lack, since.
+    /// The first heartbeat version whose response has the task offset interval and the status for missing client tags.
     private static final int REPORTS_SINCE = 1;
 
     private final Topics topics;
@@ -92,7 +92,8 @@ public final class StreamsAssignments {
         if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
     }
 
-    /// How long the next assignment has to wait. Where nobody has tasks, nobody is disturbed by one.
+    /// How long the next assignment must wait. The assignment interval does not apply while no tasks are assigned,
+    /// because no member is disrupted.
     private static long pauseMs(StreamsGroup group, StreamsBeat beat) {
         if (beat.caller().nowMs() < group.gathersUntilMs) return group.gathersUntilMs - beat.caller().nowMs();
         return group.isIdle() ? 0 : AssignmentPace.pauseMs(
@@ -145,7 +146,8 @@ public final class StreamsAssignments {
             answer = answer.withTaskOffsetIntervalMs(beat.limits().taskOffsetIntervalMs())
                     .withAcceptableRecoveryLag(beat.limits().acceptableLag());
         }
-        // Who is in an earlier epoch, or is slow to claim the tasks that it was told, may have missed an answer.
+        // Resend the tasks if the member has an old epoch or has not yet reported owning them, because it may have
+        // missed a response.
         StreamsGroup.Presence presence = group.presence(beat.member());
         boolean isBehind = presence.claimed != null && !presence.claimed.equals(now.assigned())
                 && beat.caller().nowMs() >= presence.remindMs;
@@ -166,8 +168,8 @@ public final class StreamsAssignments {
         return GroupTask.rows(tasks, StreamsGroupHeartbeatResponse.Tasks::new);
     }
 
-    /// Who waits for tasks asks soon; if they are long in coming, less and less often. Applications give up on missing
-    /// source topics after two intervals, so those stay as they are.
+    /// Returns the heartbeat interval. It is short for a member that waits for tasks, and grows with the wait. It is
+    /// not shortened while source topics are missing, because applications give up on those after two intervals.
     private static int intervalMs(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {
         boolean waits = !layout.missing().isEmpty()
                 || group.standing(beat.member()).phase() == TaskStanding.Phase.UNRELEASED;

@@ -40,9 +40,10 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
         return GroupTask.of(rows, Tasks::subtopologyId, Tasks::partitions);
     }
 
-    /// What the member says of itself. What it leaves out is as before, unless it joins.
+    /// Builds the member's metadata from the heartbeat. Omitted fields keep their values, but a join resets the
+    /// endpoint.
     ///
-    /// @param before null if it is new
+    /// @param before null for a new member
     StreamsGroupMemberMetadataValue profile(StreamsGroupMemberMetadataValue before) {
         var it = (before == null ? StreamsGroupMemberMetadataValue.DEFAULT.withProcessId(member()) : before)
                 .withClientId(caller.clientId()).withClientHost(caller.host());
@@ -60,7 +61,7 @@ record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsL
                 .toList());
     }
 
-    /// What is wrong with it whatever the group is like; empty if nothing is.
+    /// Validates the request without the group's state. Returns the error message, or an empty string.
     String complaint() {
         Refusal refusal = sender().checkFields(true);
         if (refusal != null) return refusal.message();

@@ -24,13 +24,13 @@ import moldau.wire.message.StreamsGroupHeartbeatResponse.EndpointPartitions;
 import moldau.wire.record.StreamsGroupMemberMetadataValue;
 import moldau.wire.record.StreamsGroupTopologyValue;
 
-/// A streams group as others are told of it: operators by StreamsGroupDescribe, members of each other's endpoints.
+/// Builds the StreamsGroupDescribe response, and the mapping of endpoints to partitions that members receive.
 public final class StreamsDescriptions {
     private StreamsDescriptions() {}
 
-    /// Why `id` is no streams group.
+    /// Returns the error message for an id that is not a streams group.
     ///
-    /// @param found what it is instead; null if nothing
+    /// @param found the group of another type that has this id, or null
     static String missing(String id, Group found) {
         return found == null ? "Group " + id + " not found." : "Group " + id + " is not a streams group.";
     }
@@ -116,8 +116,8 @@ public final class StreamsDescriptions {
                 .map(each -> new StreamsGroupHeartbeatResponse.TopicPartition(each.getKey(), each.getValue())).toList();
     }
 
-    /// A positive number that is another for other endpoints. The hash codes of lists would not do: they are often
-    /// the same when a partition has only gone from one row to the next.
+    /// Returns a positive hash of the endpoint mapping. `List.hashCode` is too weak: it often stays the same when a
+    /// partition moves from one endpoint to the next.
     static int digest(List<EndpointPartitions> endpoints) {
         HashStream64 digest = Hashing.xxh3_64().hashStream();
         for (EndpointPartitions each : endpoints) {

@@ -39,7 +39,7 @@ import moldau.wire.record.StreamsGroupTopologyValue;
 /// A streams group (KIP-1071) as its records have it: a topology, members that are threads of an application, and for
 /// each the tasks that it is to have and those that it has.
 public final class StreamsGroup implements Group {
-    /// Of a group that nobody has joined yet.
+    /// The epoch of a group that no member has joined yet.
     private static final int FIRST_EPOCH = 1;
     private static final String NOT_READY = "NotReady";
 
@@ -53,14 +53,14 @@ public final class StreamsGroup implements Group {
 
     @NotReplayed("Each member gets a new session from a new leader.")
     private final Map<String, Presence> presences = new HashMap<>();
-    /// Null when they have to be reckoned anew.
+    /// The cached layout and endpoints are null when they must be recomputed.
     @NotReplayed("It is computed when it is needed.")
     private TopologyLayout layout;
     @NotReplayed("It is computed when it is needed.")
     private Directory endpoints;
     @NotReplayed("It is computed when it is needed.")
     private long digest;
-    /// Until then it waits for more members before it gives out tasks.
+    /// The end of the initial rebalance delay, before which no tasks are assigned.
     @NotReplayed("Timers start again with each leader.")
     long gathersUntilMs = Long.MIN_VALUE;
     /// When its epoch began.
@@ -70,14 +70,14 @@ public final class StreamsGroup implements Group {
     @NotReplayed("Kafka's records have no field for it.")
     String stoppedBy;
 
-    /// What is known of a member beside its records.
+    /// The state of a member that is kept only in memory.
     static final class Presence {
         long sessionEndMs = Machine.NEVER;
-        /// When it has to have given up the tasks that it is to give up.
+        /// The deadline for the member to revoke its tasks.
         long revokeEndMs = Machine.NEVER;
-        /// The tasks that it said last it has; null if it has not said so to this leader.
+        /// The tasks that the member last reported owning; null if it has reported none to this coordinator.
         TaskRoles claimed;
-        /// When it is told its tasks again, unless it has claimed them.
+        /// When to resend the assignment, if the member has not reported owning it by then.
         long remindMs = Long.MIN_VALUE;
         List<TaskOffset> offsets = List.of();
         List<TaskOffset> endOffsets = List.of();
@@ -87,9 +87,9 @@ public final class StreamsGroup implements Group {
         }
     }
 
-    /// Which partitions' stores can be asked for where.
+    /// The partitions that each endpoint serves, for interactive queries.
     ///
-    /// @param epoch a digest of the rows, for a counter would begin anew with each coordinator
+    /// @param epoch a hash of the rows, because a counter would restart with each coordinator
     record Directory(int epoch, List<EndpointPartitions> rows) {}
 
     public StreamsGroup(String id) {
@@ -120,7 +120,7 @@ public final class StreamsGroup implements Group {
         }
     }
 
-    /// Nothing of it is left in the log.
+    /// Whether every record of the group has been deleted by a tombstone.
     public boolean isGone() {
         return head == null && targetHead == null && topology == null
                 && members.isEmpty() && standings.isEmpty() && targets.isEmpty();
@@ -184,7 +184,7 @@ public final class StreamsGroup implements Group {
         return targets.values().stream().allMatch(TaskRoles::isEmpty);
     }
 
-    /// Whether no instance of the application runs: static members that are away may be left.
+    /// Whether no instance of the application is running. Static members that have left temporarily may remain.
     boolean isDeserted() {
         return members.keySet().stream().allMatch(each -> standing(each).epoch() == TaskStanding.IS_AWAY);
     }
@@ -194,7 +194,7 @@ public final class StreamsGroup implements Group {
         return presences.computeIfAbsent(member, _ -> new Presence());
     }
 
-    /// What stands in the way of a member's next step.
+    /// Returns the tasks that other members hold, which this member may have to wait for.
     TaskStanding.Others others(String member) {
         var others = new TaskStanding.Others(new HashSet<>(), new HashSet<>());
         String process = members.get(member).processId();
@@ -229,7 +229,7 @@ public final class StreamsGroup implements Group {
         return layout;
     }
 
-    /// Of the topics that it needs, as they are now.
+    /// The current metadata hash of the topics that the topology needs.
     long digest(Topics topics) {
         layout(topics);
         return digest;

@@ -22,8 +22,7 @@ import moldau.wire.record.StreamsGroupTargetAssignmentMetadataValue;
 import moldau.wire.record.StreamsGroupTopologyKey;
 import moldau.wire.record.StreamsGroupTopologyValue;
 
-/// The records of streams groups: from what we know to what is written, and back. A null in place of what is written
-/// makes a tombstone.
+/// Converts between a streams group's state and its records in `__consumer_offsets`. A null value makes a tombstone.
 final class StreamsGroupRecords {
     private StreamsGroupRecords() {}
 

@@ -25,8 +25,8 @@ import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.record.StreamsGroupMemberMetadataValue;
 
-/// Who is in a streams group (KIP-1071): members join, stay and leave by heartbeats, or are taken out when they keep
-/// the others waiting. What they are given is up to [StreamsAssignments].
+/// Manages the membership of streams groups (KIP-1071). Members join and leave by heartbeats, and are removed after a
+/// session or rebalance timeout. [StreamsAssignments] assigns their tasks.
 public final class StreamsMembers {
     private final StreamsLimits.OfGroup limits;
     private final Groups groups;
@@ -82,7 +82,7 @@ public final class StreamsMembers {
         var records = new ArrayList<>(first);
         StreamsGroupMemberMetadataValue before = null;
         if (isOther && isDeserted) {
-            // What members that are away had were tasks of the old topology.
+            // Remove the absent static members, because their tasks belong to the old topology.
             for (String each : group.members().keySet()) records.addAll(StreamsGroupRecords.noMember(group.id(), each));
             records.add(StreamsGroupRecords.topology(group.id(), topology.value()));
         } else {
@@ -147,8 +147,8 @@ public final class StreamsMembers {
         return Decision.first(records, () -> assignments.follow(group, beat));
     }
 
-    /// One that the member claims and cannot have; null if there is none. A topic may have been made anew with
-    /// fewer partitions, so what the member was given counts, too.
+    /// Returns a task that the member reports but the topology lacks; null if there is none. Tasks that it was assigned
+    /// are accepted, because a topic may have been recreated with fewer partitions.
     private GroupTask strangeTask(StreamsGroup group, TaskStanding standing, TaskRoles owned) {
         TopologyLayout layout = group.layout(topics);
         var claimed = owned.all();
@@ -173,7 +173,7 @@ public final class StreamsMembers {
         });
     }
 
-    /// The others' targets change at their next heartbeat.
+    /// Returns the records that remove members and bump the group epoch. The next heartbeat computes new targets.
     private static List<GroupRecord> without(StreamsGroup group, List<String> leaving, long nowMs) {
         var records = new ArrayList<GroupRecord>();
         for (String each : leaving) records.addAll(StreamsGroupRecords.noMember(group.id(), each));
@@ -199,7 +199,7 @@ public final class StreamsMembers {
         List<String> late = group.members().keySet().stream()
                 .filter(each -> group.presence(each).endMs() <= turn.nowMs).toList();
         if (late.isEmpty()) return;
-        // In case the records cannot be written.
+        // Schedule a retry, in case the removal cannot be written.
         for (String each : late) {
             StreamsGroup.Presence presence = group.presence(each);
             presence.sessionEndMs = Math.max(presence.sessionEndMs, turn.nowMs + GroupLimits.RETRY_MS);

@@ -14,16 +14,16 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
 import org.slf4j.LoggerFactory;
 
-/// The inside of Apache's client with which Camel checks its brokers before a route starts.
+/// Replaces the internal Apache class with which Camel checks its brokers before a route starts.
 public final class ClientUtils {
     private static final String SETTING = CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG;
 
     private ClientUtils() {}
 
-    /// The addresses of those servers whose names are known.
+    /// Resolves the bootstrap servers, and skips those whose names do not resolve.
     ///
     /// @param lookup a value of `client.dns.lookup`
-    /// @throws ConfigException if one is not `host:port`, or none is known
+    /// @throws ConfigException if a server is not `host:port`, or none resolves
     public static List<InetSocketAddress> parseAndValidateAddresses(List<String> servers, String lookup) {
         boolean isCanonical =
                 ClientDnsLookup.forConfig(lookup) == ClientDnsLookup.RESOLVE_CANONICAL_BOOTSTRAP_SERVERS_ONLY;

@@ -1,6 +1,6 @@
 package org.apache.kafka.common.cache;
 
-/// Lets one thread at a time at another cache.
+/// Makes another cache thread-safe.
 public final class SynchronizedCache<K, V> implements Cache<K, V> {
     private final Cache<K, V> guarded;
 

@@ -3,7 +3,8 @@ package org.apache.kafka.common.replica;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/// Picks in the consumer's rack the leader, else the replica that is furthest ahead; without any there, the leader.
+/// Prefers the leader if it is in the consumer's rack, and then the most caught-up replica in that rack. Falls back to
+/// the leader.
 public class RackAwareReplicaSelector implements ReplicaSelector {
     @Override
     public Optional<ReplicaView> select(

@@ -11,7 +11,7 @@ public interface ReplicaView {
 
     long timeSinceLastCaughtUpMs();
 
-    /// The greater is the one that is further ahead.
+    /// Orders replicas from the least to the most caught-up.
     static Comparator<ReplicaView> comparator() {
         return Comparator.comparingLong(ReplicaView::logEndOffset)
                 .thenComparing(ReplicaView::timeSinceLastCaughtUpMs, Comparator.reverseOrder())

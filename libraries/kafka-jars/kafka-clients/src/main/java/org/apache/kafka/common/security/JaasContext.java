@@ -8,8 +8,8 @@ import moldau.swap.wire.sasl.Jaas;
 import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.types.Password;
 
-/// The inside of Apache's client by which Spark asks, before it makes any client, whether the JVM has a login.
-/// Confluent's serializers read the credentials for their registry from it.
+/// Replaces the internal Apache class through which Spark checks whether the JVM has a JAAS configuration. Confluent's
+/// serializers read the credentials for their registry from it.
 public final class JaasContext {
     private static final String SECTION = "KafkaClient";
 

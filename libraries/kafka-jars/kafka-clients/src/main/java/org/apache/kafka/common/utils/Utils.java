@@ -148,7 +148,7 @@ public final class Utils {
         return all;
     }
 
-    /// The entries whose keys go on after the prefix, under their keys without it.
+    /// Returns the entries whose keys start with the prefix and are longer than it, with the prefix removed.
     public static <V> Map<String, V> entriesWithPrefix(Map<String, V> entries, String prefix) {
         var found = new HashMap<String, V>();
         entries.forEach((key, value) -> {

@@ -3,7 +3,7 @@ package org.apache.kafka.server.authorizer;
 import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
 
-/// What became of one rule that was to be made.
+/// The outcome of creating one ACL.
 public class AclCreateResult {
     public static final AclCreateResult SUCCESS = new AclCreateResult(null);
 
@@ -13,7 +13,7 @@ public class AclCreateResult {
         this.exception = exception;
     }
 
-    /// Why it was not made.
+    /// The error, if the ACL was not created.
     public Optional<ApiException> exception() {
         return Optional.ofNullable(exception);
     }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.errors.ApiException;
 
-/// What became of the rules that one filter found.
+/// The outcome of deleting the ACLs that match one filter.
 public class AclDeleteResult {
     private final ApiException exception;
     private final Collection<AclBindingDeleteResult> found;
@@ -21,7 +21,7 @@ public class AclDeleteResult {
         this.found = deleteResults;
     }
 
-    /// Why nothing was looked for.
+    /// The error, if the filter could not be applied.
     public Optional<ApiException> exception() {
         return Optional.ofNullable(exception);
     }
@@ -30,7 +30,7 @@ public class AclDeleteResult {
         return found;
     }
 
-    /// Of one rule.
+    /// The outcome for one matching ACL.
     public static class AclBindingDeleteResult {
         private final AclBinding aclBinding;
         private final ApiException exception;
@@ -48,7 +48,7 @@ public class AclDeleteResult {
             return aclBinding;
         }
 
-        /// Why it is still there.
+        /// The error, if the ACL was not deleted.
         public Optional<ApiException> exception() {
             return Optional.ofNullable(exception);
         }

@@ -3,11 +3,11 @@ package org.apache.kafka.server.authorizer;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourcePattern;
 
-/// What somebody wants to do to one resource.
+/// An operation on one resource that is to be authorized.
 ///
-/// @param resourceReferenceCount how often the request names it
-/// @param logIfAllowed whether a yes belongs into an audit
-/// @param logIfDenied whether a no does; not where the resource is only left out of a list
+/// @param resourceReferenceCount how often the request names the resource
+/// @param logIfAllowed whether a granted access should be audited
+/// @param logIfDenied whether a denial should be audited; false if it only hides the resource from a list
 public record Action(
         AclOperation operation, ResourcePattern resourcePattern, int resourceReferenceCount, boolean logIfAllowed,
         boolean logIfDenied) {}

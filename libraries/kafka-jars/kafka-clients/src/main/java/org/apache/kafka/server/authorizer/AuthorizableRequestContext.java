@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
-/// Who asks, from where, and by which request.
+/// The principal, connection and header of the request that is being authorized.
 public interface AuthorizableRequestContext {
     String listenerName();
 
@@ -14,7 +14,7 @@ public interface AuthorizableRequestContext {
 
     InetAddress clientAddress();
 
-    /// The key of its api.
+    /// The request's API key.
     int requestType();
 
     int requestVersion();

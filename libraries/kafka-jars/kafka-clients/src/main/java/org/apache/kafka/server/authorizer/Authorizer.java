@@ -22,7 +22,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// A node's plug-in that decides who may do what (`authorizer.class.name`, KIP-504). It is asked on several threads at
 /// once; [#authorize] on those that serve clients, so it must not wait for anything.
 public interface Authorizer extends Configurable, Closeable {
-    /// @return for each listener when it may open
+    /// @return for each listener, a stage that completes when the listener may accept connections
     Map<Endpoint, ? extends CompletionStage<Void>> start(AuthorizerServerInfo serverInfo);
 
     /// @return an answer for each action, in their order
@@ -41,8 +41,8 @@ public interface Authorizer extends Configurable, Closeable {
         return -1;
     }
 
-    /// Whether there could be any resource of a type that may be used so (KIP-679): one that nobody has a rule about,
-    /// or one that a rule of [#acls] allows and no rule denies as a whole.
+    /// Checks whether the operation is allowed on at least one resource of the type (KIP-679). That is so if it is
+    /// allowed on a resource without ACLs, or if an ALLOW entry of [#acls] is not fully covered by a DENY entry.
     default AuthorizationResult authorizeByResourceType(
             AuthorizableRequestContext requestContext, AclOperation op, ResourceType resourceType) {
         var unnamed = new Action(op, new ResourcePattern(resourceType, "hardcode", PatternType.LITERAL), 0, true,

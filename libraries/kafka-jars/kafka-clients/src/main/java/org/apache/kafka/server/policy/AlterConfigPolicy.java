@@ -10,7 +10,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 /// A controller's plug-in that may refuse changes of settings (`alter.config.policy.class.name`, KIP-133).
 @SuppressWarnings("try")
 public interface AlterConfigPolicy extends Configurable, AutoCloseable {
-    /// @throws PolicyViolationException with the words that the asker is to read
+    /// @throws PolicyViolationException to reject the change; the client receives its message
     void validate(RequestMetadata requestMetadata) throws PolicyViolationException;
 
     /// The keys that a request names, with the values that they would have; null for one that is taken away.

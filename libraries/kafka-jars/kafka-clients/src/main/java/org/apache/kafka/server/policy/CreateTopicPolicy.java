@@ -9,10 +9,11 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 /// A controller's plug-in that may refuse new topics (`create.topic.policy.class.name`, KIP-108).
 @SuppressWarnings("try")
 public interface CreateTopicPolicy extends Configurable, AutoCloseable {
-    /// @throws PolicyViolationException with the words that the asker is to read
+    /// @throws PolicyViolationException to reject the topic; the client receives its message
     void validate(RequestMetadata requestMetadata) throws PolicyViolationException;
 
-    /// A topic has either its two numbers or the brokers of each partition; the other is null.
+    /// The requested topic. It has either a partition count and replication factor, or a replica assignment; the rest
+    /// is null.
     class RequestMetadata {
         private final String topic;
         private final Integer numPartitions;

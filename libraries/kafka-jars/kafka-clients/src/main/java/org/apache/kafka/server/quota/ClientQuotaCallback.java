@@ -8,7 +8,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// A node's plug-in that says which quota holds for whom (`client.quota.callback.class`, KIP-257). It is asked on
 /// several threads at once, for each request, and must not wait for anything.
 public interface ClientQuotaCallback extends Configurable {
-    /// Those with equal tags share one quota.
+    /// Returns the tags of a client's quota. Clients with equal tags share one quota.
     Map<String, String> quotaMetricTags(ClientQuotaType quotaType, KafkaPrincipal principal, String clientId);
 
     /// The answer is remembered until a quota is set or removed, or one of the two methods below says that it changed.

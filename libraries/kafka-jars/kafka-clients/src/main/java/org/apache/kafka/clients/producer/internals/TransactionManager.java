@@ -32,7 +32,8 @@ public final class TransactionManager {
     private String transactionalId;
     private State currentState = State.UNINITIALIZED;
     private volatile ProducerIdAndEpoch producerIdAndEpoch = new ProducerIdAndEpoch(-1, (short) -1);
-    /// Only written. The end of a resumed transaction is always sent to the coordinator.
+    /// Sinks set this by reflection, but nothing reads it: the end of a resumed transaction is always sent to the
+    /// coordinator.
     private boolean transactionStarted;
 
     public TransactionManager(ProducerEngine engine, Class<?> producerType) {

@@ -3,7 +3,7 @@ package org.apache.kafka.common.utils.internals;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 
-/// An iterator that is written as one method. Connect's headers are searched by one.
+/// A base for iterators that implement only [#makeNext]. Connect uses it to search headers.
 public abstract class AbstractIterator<T> implements Iterator<T> {
     private T ahead;
     private boolean isAhead;

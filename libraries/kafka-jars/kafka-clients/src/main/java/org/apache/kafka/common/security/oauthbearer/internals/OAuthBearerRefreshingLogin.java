@@ -1,6 +1,6 @@
 package org.apache.kafka.common.security.oauthbearer.internals;
 
-/// Only a name, without which no program of Quarkus can be built. Our client logs in by other classes.
+/// An empty placeholder that Quarkus needs at build time. Our client does not use it.
 public final class OAuthBearerRefreshingLogin {
     private OAuthBearerRefreshingLogin() {}
 }

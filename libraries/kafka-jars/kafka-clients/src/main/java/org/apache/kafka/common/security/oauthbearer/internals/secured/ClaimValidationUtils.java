@@ -35,7 +35,7 @@ public final class ClaimValidationUtils {
         return text(claim, subject);
     }
 
-    /// @param name by which tokens call the claim that is usually called `claim`
+    /// @param name the configured replacement for the standard claim name `claim`
     public static String validateClaimNameOverride(String claim, String name) {
         return text(claim, name);
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import moldau.swap.base.fault.Malformed;
 import moldau.swap.wire.sasl.JsonValue;
 
-/// The inside of Apache's client by which Confluent's serializers read when a token expires.
+/// Replaces the internal Apache class through which Confluent's serializers read when a token expires.
 public final class OAuthBearerUnsecuredJws {
     private OAuthBearerUnsecuredJws() {}
 
