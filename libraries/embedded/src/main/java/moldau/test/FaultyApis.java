@@ -44,7 +44,7 @@ record FaultyApis(Apis handlers, OrderedFaults faults, Clock clock) implements A
         switch (fault.effect()) {
             case OrderedFault.Refusal _ when question instanceof ProduceRequest it
                     && it.acks() == 0 -> responder.close(ORDERED);
-            case OrderedFault.Refusal(short error) -> responder.send(ErrorAnswers.to(question, request.version(),
+            case OrderedFault.Refusal(short error) -> responder.send(ErrorResponses.to(question, request.version(),
                     error)::write);
             case OrderedFault.Loss _ -> handlers.handle(request, new Losing(responder));
             case OrderedFault.Delay(long nanos) -> handlers.handle(request,

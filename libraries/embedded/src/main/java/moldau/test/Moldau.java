@@ -33,7 +33,7 @@ public final class Moldau implements AutoCloseable {
     /// The node's first internal failure, kept across restarts.
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     /// Null while it is down.
-    private volatile NodeLife life;
+    private volatile StartedNode life;
     private boolean isClosed;
 
     Moldau(MoldauCluster cluster, NodeSettings settings, HeldPorts ports, boolean isInMemory) {
@@ -140,12 +140,12 @@ public final class Moldau implements AutoCloseable {
     ///
     /// @param error the error's name in the protocol, such as `NOT_ENOUGH_REPLICAS`
     public OrderedFault refuse(RequestKind kind, String error) {
-        return faults.order(kind, Long.MAX_VALUE, new OrderedFault.Refusal(ErrorAnswers.code(error)));
+        return faults.order(kind, Long.MAX_VALUE, new OrderedFault.Refusal(ErrorResponses.code(error)));
     }
 
     /// Rejects the next `times` requests of one kind. See [#refuse(RequestKind, String)].
     public OrderedFault refuse(RequestKind kind, String error, int times) {
-        return faults.order(kind, times, new OrderedFault.Refusal(ErrorAnswers.code(error)));
+        return faults.order(kind, times, new OrderedFault.Refusal(ErrorResponses.code(error)));
     }
 
     /// Executes the next `times` requests of one kind, and closes their connections instead of responding. The client
@@ -206,23 +206,23 @@ public final class Moldau implements AutoCloseable {
     }
 
     synchronized void launch() {
-        LifeWorld world = LifeWorld.of("moldau-" + bootstrapServers(),
+        EmbeddedWorld world = EmbeddedWorld.of("moldau-" + bootstrapServers(),
                 settings.settings().find(BrokerSettings.MOLDAU_LOOPS).orElse(1),
-                new LifeClock(cluster.clock()::aheadMs), ports, memory, why -> failure.compareAndSet(null, why));
+                new EmbeddedClock(cluster.clock()::aheadMs), ports, memory, why -> failure.compareAndSet(null, why));
         try {
-            life = new NodeLife(world, settings, cluster.id(), faults);
+            life = new StartedNode(world, settings, cluster.id(), faults);
         } catch (RuntimeException | Error e) {
             world.close();
             throw e;
         }
     }
 
-    Optional<NodeLife> life() {
+    Optional<StartedNode> life() {
         return Optional.ofNullable(life);
     }
 
     private void end(boolean isInOrder) {
-        NodeLife ending = life;
+        StartedNode ending = life;
         if (ending == null) return;
         life = null;
         if (isInOrder) ending.stop();

@@ -32,7 +32,7 @@ public final class MoldauCluster implements AutoCloseable {
 
     private void begin(Map<String, Integer> topics) {
         for (Moldau each : nodes) each.launch();
-        NodeLife first = lives().getFirst();
+        StartedNode first = lives().getFirst();
         if (nodes.size() > 1) first.hastenElection();
         awaitReady();
         // Create the offsets topic now. Otherwise the first consumer of each test would have to retry after 100 ms.
@@ -73,7 +73,7 @@ public final class MoldauCluster implements AutoCloseable {
 
     /// Creates a topic with settings, such as `min.insync.replicas`.
     public MoldauCluster createTopic(String name, int partitions, Map<String, String> topicSettings) {
-        List<NodeLife> running = lives();
+        List<StartedNode> running = lives();
         if (!isQuorum(running)) {
             throw new IllegalStateException("cannot create a topic while " + (nodes.size() - running.size()) + " of "
                     + nodes.size() + " nodes are down: call restart() first");
@@ -115,23 +115,23 @@ public final class MoldauCluster implements AutoCloseable {
 
     /// Waits until all running nodes are ready and see each other as active. Returns at once if they are no quorum.
     void awaitReady() {
-        List<NodeLife> running = lives();
+        List<StartedNode> running = lives();
         if (!isQuorum(running)) return;
-        for (NodeLife each : running) each.awaitReady(nodes.size() == 1);
-        for (NodeLife each : running) {
+        for (StartedNode each : running) each.awaitReady(nodes.size() == 1);
+        for (StartedNode each : running) {
             each.await("the other nodes", image -> running.stream().allMatch(other -> image.isActive(other.id())));
         }
     }
 
     private void awaitTopic(String name) {
-        for (NodeLife each : lives()) each.await("topic " + name, image -> image.topic(name) != null);
+        for (StartedNode each : lives()) each.await("topic " + name, image -> image.topic(name) != null);
     }
 
-    private boolean isQuorum(List<NodeLife> running) {
+    private boolean isQuorum(List<StartedNode> running) {
         return running.size() > nodes.size() / 2;
     }
 
-    private List<NodeLife> lives() {
+    private List<StartedNode> lives() {
         return nodes.stream().flatMap(each -> each.life().stream()).toList();
     }
 }

@@ -11,10 +11,10 @@ import java.util.function.Supplier;
 /// transactions, record locks and the sessions of silent members time out. Brokers keep their sessions, and so do group
 /// members that keep sending heartbeats.
 public final class NodeClock {
-    private final Supplier<List<NodeLife>> running;
+    private final Supplier<List<StartedNode>> running;
     private volatile long aheadMs;
 
-    NodeClock(Supplier<List<NodeLife>> running) {
+    NodeClock(Supplier<List<StartedNode>> running) {
         this.running = running;
     }
 
@@ -30,13 +30,13 @@ public final class NodeClock {
             throw new IllegalArgumentException("the clock cannot advance by a negative time: use set(...) to go back");
         }
         aheadMs = Math.addExact(aheadMs, time.toMillis());
-        List<NodeLife> lives = running.get();
+        List<StartedNode> lives = running.get();
         try {
-            for (NodeLife each : lives) each.leap(time);
+            for (StartedNode each : lives) each.leap(time);
             long leaptNanos = System.nanoTime();
-            for (NodeLife each : lives) each.catchUp(leaptNanos);
+            for (StartedNode each : lives) each.catchUp(leaptNanos);
         } finally {
-            lives.forEach(NodeLife::releaseTimers);
+            lives.forEach(StartedNode::releaseTimers);
         }
     }
 

@@ -121,7 +121,7 @@ class OrderedFaultTest {
             var api = kind.api();
             for (int version = api.versionMin(); version <= api.versionMax(); version++) {
                 var out = new WireWriter().begin();
-                ErrorAnswers.to(emptyRequest(api), version, Errors.INVALID_REQUEST).write(out, version);
+                ErrorResponses.to(emptyRequest(api), version, Errors.INVALID_REQUEST).write(out, version);
                 var in = new WireReader(ByteBuffer.wrap(out.toBytes()));
                 assertEquals(api, api.readResponse(in, version).api());
                 in.expectEnd();

@@ -77,7 +77,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
     }
 
     private AuthenticationContext context(Arrival it) {
-        InetAddress address = AskingClient.address(it.host());
+        InetAddress address = ClientContext.address(it.host());
         if (it.mechanism() != null) {
             FinishedLogin login = switch (it.mechanism()) {
                 case "OAUTHBEARER" -> new OAuthBearerSaslServer(it);

@@ -16,7 +16,7 @@ import org.apache.kafka.common.replica.ReplicaView;
 record AdaptedSelector(Configured<ReplicaSelector> selector) implements ReplicaChooser {
     @Override
     public int choose(Request fetch, String rack, String topic, int partition, List<Candidate> candidates) {
-        AskingClient asking = AskingClient.of(fetch);
+        ClientContext asking = ClientContext.of(fetch);
         var client = new ClientMetadata.DefaultClientMetadata(
                 rack, asking.clientId(), asking.clientAddress(), asking.principal(), asking.listenerName());
         var views = new LinkedHashSet<ReplicaView>();

@@ -14,7 +14,7 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 /// Creates the request context for an authorizer. Apache Kafka passes its internal class `RequestContext`, and some
 /// authorizers depend on that: Open Policy Agent's authorizer serializes the class for its policies. A plug-in that
 /// brings Apache's `kafka-clients` jar therefore gets an instance of the class from that jar. Any other plug-in
-/// cannot name the class, and gets an [AskingClient].
+/// cannot name the class, and gets a [ClientContext].
 final class RequestContexts {
     private static final String REQUESTS = "org.apache.kafka.common.requests.";
     private static final String NETWORK = "org.apache.kafka.common.network.";
@@ -28,12 +28,12 @@ final class RequestContexts {
     /// What a `RequestContext` holds. The facts are copied on the event loop, and used off it.
     ///
     /// @param isPrivileged whether nodes use the listener to talk to each other
-    record Facts(AskingClient client, String connectionId, int port, ClientConnection.Software software,
+    record Facts(ClientContext client, String connectionId, int port, ClientConnection.Software software,
             boolean isPrivileged) {
         static Facts of(Request request, String interBrokerListener) {
             // Apache Kafka's id ends with the numbers of the network thread and of the connection.
             String id = request.listener().bound() + "-" + request.peer() + "-" + request.loop().index() + "-0";
-            return new Facts(AskingClient.of(request), id, request.peer().port(),
+            return new Facts(ClientContext.of(request), id, request.peer().port(),
                     request.isEnclosed() ? ClientConnection.Software.UNKNOWN : request.client().software(),
                     request.listener().controller() || request.listener().name().equals(interBrokerListener));
         }
@@ -58,7 +58,7 @@ final class RequestContexts {
     }
 
     AuthorizableRequestContext create(Facts facts) throws ReflectiveOperationException {
-        AskingClient client = facts.client();
+        ClientContext client = facts.client();
         Object key;
         try {
             key = apiKey.invoke(null, client.requestType());

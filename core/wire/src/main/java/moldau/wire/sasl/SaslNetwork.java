@@ -45,6 +45,7 @@ public final class SaslNetwork implements Network {
     @Override
     public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
         Supplier<Exchange> exchanges = () -> mechanism.begin(to.host())::apply;
-        return inner.connect(to, loop, new LoggingIn(mechanism.name(), mechanism.lane(), exchanges, work, events));
+        return inner.connect(to, loop,
+                new SaslClientLogin(mechanism.name(), mechanism.lane(), exchanges, work, events));
     }
 }

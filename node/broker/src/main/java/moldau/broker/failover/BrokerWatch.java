@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Task;
-import moldau.replication.UsualDelays;
+import moldau.replication.AdaptiveTimeout;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Sorted;
@@ -38,7 +38,7 @@ public final class BrokerWatch {
     private final Supplier<ClusterImage> image;
     private final OwnWatch own;
     private final FailoverParts parts;
-    private final UsualDelays delays = new UsualDelays();
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private final Map<Integer, WatchedPeer> peers = new TreeMap<>();
     private Sorted<Integer, BrokerImage> brokers;
     private boolean isWatching;

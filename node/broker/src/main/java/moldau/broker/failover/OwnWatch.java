@@ -6,7 +6,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import moldau.base.Clock;
 import moldau.base.Loop;
-import moldau.replication.UsualDelays;
+import moldau.replication.AdaptiveTimeout;
 import moldau.state.cluster.Symptom;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 
@@ -29,7 +29,7 @@ public final class OwnWatch {
 
     private final Clock clock;
     private final List<Probe> probes = new ArrayList<>();
-    private final UsualDelays delays = new UsualDelays();
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
     private Supplier<String> limping = () -> null;
     private BooleanSupplier isStrained = () -> false;
     private long firstPulseMs = Long.MAX_VALUE;
@@ -134,7 +134,7 @@ public final class OwnWatch {
     }
 
     private boolean isWarm(Stall stall) {
-        return stall.sinceMs - firstPulseMs >= UsualDelays.WARM_UP_MS;
+        return stall.sinceMs - firstPulseMs >= AdaptiveTimeout.WARM_UP_MS;
     }
 
     /// Whether a busy event loop keeps peers waiting, who would otherwise take this broker for silent.
@@ -151,7 +151,7 @@ public final class OwnWatch {
         long forMs = longest == null ? 0 : nowMs - Math.max(longest.sinceMs, awakeSinceMs);
         long patienceMs = delays.patienceMs(nowMs);
         boolean isWarm = longest != null && isWarm(longest);
-        if (forMs >= PATIENCE_FACTOR * (isWarm ? patienceMs : UsualDelays.PATIENCE_MS_MAX)) {
+        if (forMs >= PATIENCE_FACTOR * (isWarm ? patienceMs : AdaptiveTimeout.PATIENCE_MS_MAX)) {
             return new Observation(id, epoch, Symptom.STALLED.code(), forMs, longest.what + " for " + forMs + " ms");
         }
         boolean isBusy = nowMs - behindMs < BUSY_MS;

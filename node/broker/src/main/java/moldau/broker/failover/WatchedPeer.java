@@ -2,7 +2,7 @@ package moldau.broker.failover;
 
 import moldau.base.Endpoint;
 import moldau.base.Task;
-import moldau.replication.UsualDelays;
+import moldau.replication.AdaptiveTimeout;
 import moldau.state.cluster.Symptom;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Manner;
@@ -29,7 +29,7 @@ final class WatchedPeer implements Manner, Link.Reply {
     private final Endpoint at;
     private final Link.Way way;
     private final Link link;
-    private final UsualDelays delays;
+    private final AdaptiveTimeout delays;
     private final Task changed;
     private long firstAnswerMs = NEVER;
     private long unansweredSinceMs = NEVER;
@@ -42,7 +42,7 @@ final class WatchedPeer implements Manner, Link.Reply {
     private boolean isClosed;
 
     /// @param changed runs when there may be something new to report
-    WatchedPeer(int id, long epoch, Endpoint at, Link.Way way, UsualDelays delays, Task changed) {
+    WatchedPeer(int id, long epoch, Endpoint at, Link.Way way, AdaptiveTimeout delays, Task changed) {
         this.id = id;
         this.epoch = epoch;
         this.at = at;
@@ -82,13 +82,13 @@ final class WatchedPeer implements Manner, Link.Reply {
         long forMs = nowMs - unansweredSinceMs;
         long patienceMs = delays.patienceMs(nowMs);
         if (!isRefusing && forMs < patienceMs / 2) return null;
-        boolean isSilent = forMs >= (isWarm() ? patienceMs : UsualDelays.PATIENCE_MS_MAX);
+        boolean isSilent = forMs >= (isWarm() ? patienceMs : AdaptiveTimeout.PATIENCE_MS_MAX);
         Symptom symptom = isRefusing ? Symptom.DEAD : isSilent ? Symptom.SILENT : Symptom.LATE;
         return new Observation(id, epoch, symptom.code(), forMs, "");
     }
 
     private boolean isWarm() {
-        return firstAnswerMs != NEVER && unansweredSinceMs - firstAnswerMs >= UsualDelays.WARM_UP_MS;
+        return firstAnswerMs != NEVER && unansweredSinceMs - firstAnswerMs >= AdaptiveTimeout.WARM_UP_MS;
     }
 
     @Override

@@ -14,7 +14,7 @@ import moldau.replication.isr.CopySurvey;
 import moldau.replication.isr.SlowBrokers;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
-import moldau.state.cluster.Minority;
+import moldau.state.cluster.FailoverLimit;
 
 /// Gathers what the event loops of one broker find out about slow followers and about this broker as a leader, and
 /// passes the verdicts of [SlowBrokers] on: to all loops, to the operator and to the controller. On any loop.
@@ -101,7 +101,7 @@ public final class SlowNodes {
         public boolean areFew(Set<Integer> brokers) {
             int serving = 0;
             for (var entry : image.brokers()) if (!entry.getValue().fenced()) serving++;
-            return Minority.is(brokers.stream().map(image::broker).toList(), serving);
+            return FailoverLimit.allows(brokers.stream().map(image::broker).toList(), serving);
         }
     }
 }

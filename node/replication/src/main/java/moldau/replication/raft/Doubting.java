@@ -1,6 +1,6 @@
 package moldau.replication.raft;
 
-import moldau.replication.UsualDelays;
+import moldau.replication.AdaptiveTimeout;
 
 /// Lets a Raft follower suspect ("doubt") a dead or silent leader before the fetch timeout ends.
 ///
@@ -17,7 +17,7 @@ final class Doubting {
     private static final int OWN_PAUSE_MS = 200;
 
     private final Standing me;
-    private final UsualDelays delays = new UsualDelays();
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
     /// Null unless this node has doubted a leader, and has heard from none since.
     private Quorum.Doubt latest;
 
@@ -43,7 +43,7 @@ final class Doubting {
     }
 
     private boolean isWarm(Role.Follower it) {
-        return it.hasFetched && it.askedMs - it.sinceMs >= UsualDelays.WARM_UP_MS;
+        return it.hasFetched && it.askedMs - it.sinceMs >= AdaptiveTimeout.WARM_UP_MS;
     }
 
     void work(Role.Follower it) {

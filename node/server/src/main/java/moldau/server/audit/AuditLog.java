@@ -62,7 +62,7 @@ final class AuditLog implements Audit {
     private final Thread writer = Thread.ofPlatform().name("audit-log").daemon().unstarted(this::run);
 
     // This object's lock guards the fields below.
-    private final ArrayDeque<Stamped> queue = new ArrayDeque<>();
+    private final ArrayDeque<TimedEntry> queue = new ArrayDeque<>();
     private final Repeats repeats = new Repeats();
     private long queuedBytes;
     private long written;
@@ -88,8 +88,8 @@ final class AuditLog implements Audit {
         writer.start();
     }
 
-    private Stamped own(Activity activity, String operation, Resource resource, Outcome outcome) {
-        return new Stamped(new AuditEntry(SELF, activity, operation, resource, outcome), clock.wallMs(), 1);
+    private TimedEntry own(Activity activity, String operation, Resource resource, Outcome outcome) {
+        return new TimedEntry(new AuditEntry(SELF, activity, operation, resource, outcome), clock.wallMs(), 1);
     }
 
     @Override
@@ -97,10 +97,10 @@ final class AuditLog implements Audit {
         AuditEntry entry = cut(whole);
         boolean wasEmpty;
         synchronized (this) {
-            var stamped = new Stamped(entry, clock.wallMs(), 1);
+            var timed = new TimedEntry(entry, clock.wallMs(), 1);
             wasEmpty = queue.isEmpty();
-            if (isClosed) lose(stamped);
-            else if (repeats.admits(stamped)) offer(stamped);
+            if (isClosed) lose(timed);
+            else if (repeats.admits(timed)) offer(timed);
             else return;
         }
         if (wasEmpty) LockSupport.unpark(writer);
@@ -129,22 +129,22 @@ final class AuditLog implements Audit {
         return entry.activity().isChange() && (status == Outcome.Status.SUCCESS || status == Outcome.Status.UNKNOWN);
     }
 
-    private void offer(Stamped stamped) {
-        long room = (isChange(stamped.entry()) ? QUEUE_BYTES_MAX : OTHERS_BYTES_MAX) - queuedBytes;
-        if (bytes(stamped.entry()) <= room) add(stamped);
-        else lose(stamped);
+    private void offer(TimedEntry timed) {
+        long room = (isChange(timed.entry()) ? QUEUE_BYTES_MAX : OTHERS_BYTES_MAX) - queuedBytes;
+        if (bytes(timed.entry()) <= room) add(timed);
+        else lose(timed);
     }
 
-    private void add(Stamped stamped) {
-        queue.add(stamped);
-        queuedBytes += bytes(stamped.entry());
+    private void add(TimedEntry timed) {
+        queue.add(timed);
+        queuedBytes += bytes(timed.entry());
     }
 
-    private void lose(Stamped stamped) {
-        lost += stamped.count();
-        untold += stamped.count();
+    private void lose(TimedEntry timed) {
+        lost += timed.count();
+        untold += timed.count();
         lostMs = clock.nowMs();
-        hasLostChange |= isChange(stamped.entry());
+        hasLostChange |= isChange(timed.entry());
     }
 
     /// Estimates the heap that an entry takes.
@@ -201,7 +201,7 @@ final class AuditLog implements Audit {
     ///
     /// @return false if a write has failed
     boolean flush() {
-        for (List<Stamped> batch = next(); !batch.isEmpty(); batch = next()) {
+        for (List<TimedEntry> batch = next(); !batch.isEmpty(); batch = next()) {
             try {
                 var lines = new ByteArrayOutputStream();
                 int count = 0;
@@ -219,10 +219,10 @@ final class AuditLog implements Audit {
         return true;
     }
 
-    private synchronized List<Stamped> next() {
+    private synchronized List<TimedEntry> next() {
         repeats.due(clock.nowMs()).forEach(this::offer);
         if (untold > 0 && failure == null && queuedBytes < OTHERS_BYTES_MAX / 2) tellLosses();
-        var batch = new ArrayList<Stamped>();
+        var batch = new ArrayList<TimedEntry>();
         for (var all = queue.iterator(); all.hasNext() && batch.size() < BATCH_ENTRIES_MAX;) batch.add(all.next());
         writingSinceMs = batch.isEmpty() ? IDLE : clock.nowMs();
         return batch;

@@ -68,18 +68,18 @@ final class Ocsf {
         };
     }
 
-    void write(Stamped stamped, ByteArrayOutputStream out) {
-        AuditEntry entry = stamped.entry();
+    void write(TimedEntry timed, ByteArrayOutputStream out) {
+        AuditEntry entry = timed.entry();
         Type type = type(entry.activity());
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
-            json.writeStartObject().writeNumberProperty("time", stamped.wallMs())
-                    .writeStringProperty("time_dt", Instant.ofEpochMilli(stamped.wallMs()).toString())
+            json.writeStartObject().writeNumberProperty("time", timed.wallMs())
+                    .writeStringProperty("time_dt", Instant.ofEpochMilli(timed.wallMs()).toString())
                     .writeNumberProperty("category_uid", type.of.uid / 1000)
                     .writeNumberProperty("class_uid", type.of.uid).writeStringProperty("class_name", type.of.text)
                     .writeNumberProperty("activity_id", type.activityId)
                     .writeStringProperty("activity_name", type.activity)
                     .writeNumberProperty("type_uid", type.of.uid * 100 + type.activityId);
-            if (stamped.count() > 1) json.writeNumberProperty("count", stamped.count());
+            if (timed.count() > 1) json.writeNumberProperty("count", timed.count());
             outcome(json, entry.outcome());
             switch (type.of) {
                 case AUTHENTICATION -> login(json, entry);

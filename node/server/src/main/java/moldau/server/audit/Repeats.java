@@ -34,7 +34,7 @@ final class Repeats {
 
     private static final class Seen {
         long count;
-        Stamped last;
+        TimedEntry last;
     }
 
     /// The entries of one period, by their kinds.
@@ -51,26 +51,26 @@ final class Repeats {
             this.periodMs = periodMs;
         }
 
-        boolean admits(Object kind, Stamped stamped) {
+        boolean admits(Object kind, TimedEntry timed) {
             Seen it = seen.get(kind);
-            long more = AuditLog.bytes(stamped.entry()) - (it == null ? 0 : AuditLog.bytes(it.last.entry()));
+            long more = AuditLog.bytes(timed.entry()) - (it == null ? 0 : AuditLog.bytes(it.last.entry()));
             if (bytes + more > BYTES_MAX) return true;
             bytes += more;
             if (it == null) it = seen.computeIfAbsent(kind, _ -> new Seen());
-            it.last = stamped;
+            it.last = timed;
             return ++it.count <= singleMax;
         }
 
-        void drainIfDue(long nowMs, List<Stamped> to) {
+        void drainIfDue(long nowMs, List<TimedEntry> to) {
             if (nowMs < periodEndMs) return;
             periodEndMs = nowMs + periodMs;
             drain(to);
         }
 
-        void drain(List<Stamped> to) {
+        void drain(List<TimedEntry> to) {
             for (Seen each : seen.values()) {
                 if (each.count <= singleMax) continue;
-                to.add(new Stamped(each.last.entry(), each.last.wallMs(), each.count - singleMax));
+                to.add(new TimedEntry(each.last.entry(), each.last.wallMs(), each.count - singleMax));
             }
             seen.clear();
             kindsOfAddresses.clear();
@@ -85,20 +85,20 @@ final class Repeats {
     private final List<Tally> tallies = List.of(commits, connections, restCalls, failures);
 
     /// @return whether the entry is to be written by itself
-    boolean admits(Stamped stamped) {
-        AuditEntry it = stamped.entry();
-        if (isOfStranger(it)) return admitsStranger(stamped);
+    boolean admits(TimedEntry timed) {
+        AuditEntry it = timed.entry();
+        if (isOfStranger(it)) return admitsStranger(timed);
         if (COMMITS.contains(it.operation())) {
             return commits.admits(List.of(it.actor(), it.operation(), it.resource().name(),
-                    it.resource().details().getOrDefault("topic", ""), it.outcome()), stamped);
+                    it.resource().details().getOrDefault("topic", ""), it.outcome()), timed);
         }
-        if (it.outcome().status() != Outcome.Status.SUCCESS) return failures.admits(it, stamped);
+        if (it.outcome().status() != Outcome.Status.SUCCESS) return failures.admits(it, timed);
         if (!OF_CONNECTIONS.contains(it.activity())) return true;
         Actor who = it.actor();
         // Clients number their ids, as in producer-17.
         List<?> kind = List.of(who.principal(), who.address(), who.service(), who.listener(),
                 NUMBER.matcher(who.client()).replaceAll(""), it.operation(), it.resource());
-        return (who.service().equals(REST_PROXY) ? restCalls : connections).admits(kind, stamped);
+        return (who.service().equals(REST_PROXY) ? restCalls : connections).admits(kind, timed);
     }
 
     private static boolean isOfStranger(AuditEntry it) {
@@ -106,31 +106,31 @@ final class Repeats {
                 && (it.activity() == Activity.LOGIN || it.actor().principal().isEmpty());
     }
 
-    private boolean admitsStranger(Stamped stamped) {
-        AuditEntry it = stamped.entry();
+    private boolean admitsStranger(TimedEntry timed) {
+        AuditEntry it = timed.entry();
         String address = it.actor().address();
-        if (failures.seen.containsKey(it)) return failures.admits(it, stamped);
+        if (failures.seen.containsKey(it)) return failures.admits(it, timed);
         if (failures.kindsOfAddresses.getOrDefault(address, 0) < KINDS_OF_ADDRESS_MAX) {
-            boolean isAdmitted = failures.admits(it, stamped);
+            boolean isAdmitted = failures.admits(it, timed);
             if (failures.seen.containsKey(it)) failures.kindsOfAddresses.merge(address, 1, Integer::sum);
             return isAdmitted;
         }
         var others = new AuditEntry(new Actor("", address, it.actor().service(), it.actor().listener(), ""),
                 it.activity(), "various", Resource.CLUSTER, Outcome.denied("further refusals of this address"));
-        return failures.admits(others, new Stamped(others, stamped.wallMs(), 1));
+        return failures.admits(others, new TimedEntry(others, timed.wallMs(), 1));
     }
 
     /// Returns the entries that stand for several, if a period has ended.
     ///
     /// @param nowMs monotonic
-    List<Stamped> due(long nowMs) {
-        var all = new ArrayList<Stamped>();
+    List<TimedEntry> due(long nowMs) {
+        var all = new ArrayList<TimedEntry>();
         tallies.forEach(each -> each.drainIfDue(nowMs, all));
         return all;
     }
 
-    List<Stamped> drain() {
-        var all = new ArrayList<Stamped>();
+    List<TimedEntry> drain() {
+        var all = new ArrayList<TimedEntry>();
         tallies.forEach(each -> each.drain(all));
         return all;
     }

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 /// the node.
 ///
 /// ```text
-///   Vitals, brokers ─► Lookout ─► Observation ─► Findings ─► OpenWarnings ─► NoticePost, metrics, console
-///                                      └───────► Sampler ──► NodeHistory ──► console, moldau history
+///   Vitals, brokers ─► ClusterObserver ─► Observation ─► Findings ─► OpenWarnings ─► NoticeSender, metrics, console
+///                                              └───────► Sampler ──► NodeHistory ──► console, moldau history
 /// ```
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
@@ -58,13 +58,13 @@ public final class NodeWatch implements AutoCloseable {
     private final NodeHistory history;
     private final FailoverHistory failovers;
     private final WarningsFile file;
-    private final Lookout lookout;
+    private final ClusterObserver observer;
     private final Sampler sampler;
     private final Findings findings;
     private final NodeBalancer balancer;
-    private final List<NoticePost> posts = new ArrayList<>();
+    private final List<NoticeSender> posts = new ArrayList<>();
     /// Null unless the webhook is Alertmanager's API.
-    private final NoticePost alertmanager;
+    private final NoticeSender alertmanager;
     private final Periodic looks;
     /// Warnings go on while the history fails, and the other way round.
     private final JobGuard warningsGuard;
@@ -87,7 +87,7 @@ public final class NodeWatch implements AutoCloseable {
         this.history = new NodeHistory(directory);
         this.failovers = new FailoverHistory(directory, node.failovers());
         this.file = new WarningsFile(directory);
-        this.lookout = new Lookout(node.settings(), cluster, node.containment());
+        this.observer = new ClusterObserver(node.settings(), cluster, node.containment());
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
         this.balancer = new NodeBalancer(node, cluster);
@@ -96,12 +96,12 @@ public final class NodeWatch implements AutoCloseable {
         });
         this.warningsGuard = new JobGuard("warnings", node.containment());
         this.historyGuard = new JobGuard("history", node.containment());
-        this.alertmanager = settings.isForAlertmanager() ? NoticePost.to(settings.url(), node.containment()) : null;
+        this.alertmanager = settings.isForAlertmanager() ? NoticeSender.to(settings.url(), node.containment()) : null;
         if (settings.url() != null && alertmanager == null) {
-            posts.add(NoticePost.to(settings.url(), node.containment()));
+            posts.add(NoticeSender.to(settings.url(), node.containment()));
         }
         if (!settings.topic().isEmpty() && node.settings().isBroker()) {
-            posts.add(NoticePost.to(cluster, settings.topic(), node.containment()));
+            posts.add(NoticeSender.to(cluster, settings.topic(), node.containment()));
         }
     }
 
@@ -141,7 +141,7 @@ public final class NodeWatch implements AutoCloseable {
 
     void look(long nowMs) {
         Vitals.Glance glance = node.vitals().glance();
-        Observation found = lookout.look(nowMs, glance);
+        Observation found = observer.look(nowMs, glance);
         if (looks.isClosed()) return;
         warningsGuard.attempt(() -> {
             warn(found);
@@ -182,7 +182,7 @@ public final class NodeWatch implements AutoCloseable {
         for (Notice each : warnings.next(verdict, found.inCharge(), found.atMs())) {
             if (each.isEnd()) LOG.info("{}", Printable.escape(each.text()));
             else LOG.warn("{}", Printable.escape(each.text()));
-            for (NoticePost post : posts) post.send(each.warning().id(), each.json(node.clusterId(), id));
+            for (NoticeSender post : posts) post.send(each.warning().id(), each.json(node.clusterId(), id));
             if (alertmanager != null) alertmanager.send(each.warning().id(), each.alert(node.clusterId()));
         }
         seen = new Seen(found.atMs(), warnings.holding(), warnings.open().stream().filter(warnings::isOurs).toList(),
@@ -232,10 +232,10 @@ public final class NodeWatch implements AutoCloseable {
     /// Stops watching. A check in progress skips its writes, or gets a moment to finish them.
     @Override
     public void close() {
-        lookout.close();
+        observer.close();
         looks.close();
         balancer.close();
-        posts.forEach(NoticePost::close);
+        posts.forEach(NoticeSender::close);
         if (alertmanager != null) alertmanager.close();
     }
 }

@@ -56,7 +56,7 @@ class AuditFilesTest {
 
     private static void append(AuditFiles files, int time, Activity activity, Outcome outcome) throws IOException {
         var line = new ByteArrayOutputStream();
-        new Ocsf(1, "9.9").write(new Stamped(
+        new Ocsf(1, "9.9").write(new TimedEntry(
                 new AuditEntry(Actor.node("test"), activity, "Any", Resource.CLUSTER, outcome), time, time), line);
         files.append(line.toByteArray());
     }

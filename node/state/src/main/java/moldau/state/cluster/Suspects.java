@@ -238,7 +238,7 @@ final class Suspects {
         it.healthySinceMs = Long.MAX_VALUE;
     }
 
-    /// Whether suspecting this broker would exceed the [Minority] limit, which points to an overload. An overload
+    /// Whether suspecting this broker would exceed the [FailoverLimit], which points to an overload. An overload
     /// closes no listener, so brokers that are merely late do not block the failover of a dead one.
     private boolean isWave(BrokerImage accused, Evidence evidence, ClusterImage image, long nowMs) {
         var ill = new ArrayList<>(List.of(accused));
@@ -253,6 +253,6 @@ final class Suspects {
                     || evidence.symptom() != Symptom.DEAD && testimonies.isTroubled(each, accused, image, nowMs);
             if (isIll) ill.add(each);
         }
-        return !Minority.is(ill, serving);
+        return !FailoverLimit.allows(ill, serving);
     }
 }

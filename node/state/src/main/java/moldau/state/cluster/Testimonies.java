@@ -21,11 +21,11 @@ final class Testimonies {
     private static final int OBSERVATIONS_MAX = 256;
     private static final int WITNESSES = 2;
 
-    private final Map<Integer, Testimony> latest = new TreeMap<>();
+    private final Map<Integer, Report> latest = new TreeMap<>();
     private final IntPredicate isSuspect;
     private long begunMs;
 
-    private record Testimony(
+    private record Report(
             long epoch, long heardMs, long dueMs, List<Observation> all, List<Observation> confirmed) {}
 
     /// Why a broker is taken to have failed.
@@ -44,13 +44,13 @@ final class Testimonies {
 
     /// @return whether the heartbeat has an observation that the next one must confirm
     boolean hear(BrokerImage broker, BrokerHeartbeatRequest request, long nowMs) {
-        List<Observation> before = current(broker, nowMs) instanceof Testimony it ? it.all : List.of();
+        List<Observation> before = current(broker, nowMs) instanceof Report it ? it.all : List.of();
         List<Observation> all = request.observations().stream().limit(OBSERVATIONS_MAX).toList();
         List<Observation> grave = all.stream().filter(each -> Symptom.of(each.symptom()) != Symptom.LATE).toList();
         List<Observation> confirmed =
                 grave.stream().filter(each -> before.stream().anyMatch(old -> isSame(old, each))).toList();
         long dueMs = Saturating.plus(nowMs, Math.max(0, request.nextWithinMs()));
-        latest.put(broker.id(), new Testimony(broker.epoch(), nowMs, dueMs, all, confirmed));
+        latest.put(broker.id(), new Report(broker.epoch(), nowMs, dueMs, all, confirmed));
         return confirmed.size() < grave.size();
     }
 
@@ -66,20 +66,20 @@ final class Testimonies {
 
     /// Returns the broker's latest report; null if there is none from its current epoch, or its next heartbeat is
     /// overdue.
-    private Testimony current(BrokerImage broker, long nowMs) {
-        Testimony it = latest.get(broker.id());
+    private Report current(BrokerImage broker, long nowMs) {
+        Report it = latest.get(broker.id());
         return it != null && it.epoch == broker.epoch() && nowMs <= it.dueMs ? it : null;
     }
 
     boolean isOverdue(BrokerImage broker, long nowMs) {
-        Testimony it = latest.get(broker.id());
+        Report it = latest.get(broker.id());
         return nowMs > (it != null && it.epoch == broker.epoch() ? it.dueMs : begunMs + FIRST_HEARTBEAT_MS);
     }
 
     /// Returns evidence that the broker has failed, or null. That takes its own report or two witnesses. The controller
     /// counts as one witness if it misses the broker's heartbeats while it receives those of two others.
     Evidence against(BrokerImage broker, ClusterImage image, long nowMs) {
-        if (current(broker, nowMs) instanceof Testimony own && about(broker, own.confirmed) instanceof Observation it) {
+        if (current(broker, nowMs) instanceof Report own && about(broker, own.confirmed) instanceof Observation it) {
             return new Evidence(Symptom.of(it.symptom()), "it reported that " + it.detail(), it.forMs());
         }
         var accusers = new ArrayList<Integer>();
@@ -87,7 +87,7 @@ final class Testimonies {
         boolean isDead = true;
         long forMs = 0;
         for (BrokerImage witness : witnesses(broker, image)) {
-            if (!(current(witness, nowMs) instanceof Testimony said)) continue;
+            if (!(current(witness, nowMs) instanceof Report said)) continue;
             heard++;
             if (!(about(broker, said.confirmed) instanceof Observation it)) continue;
             accusers.add(witness.id());
@@ -98,7 +98,7 @@ final class Testimonies {
         if (accusers.size() < WITNESSES && !isMissed) return null;
         // The broker reports a delay of its own, which explains why it does not respond. Its own watchdog allows more
         // time for that.
-        if (!isDead && current(broker, nowMs) instanceof Testimony own && about(broker, own.all) != null) return null;
+        if (!isDead && current(broker, nowMs) instanceof Report own && about(broker, own.all) != null) return null;
         String who = isMissed ? "broker " + accusers.getFirst() + ", and the controller missed its heartbeats"
                 : "brokers " + accusers.stream().map(String::valueOf).collect(Collectors.joining(" and "));
         return isDead ? new Evidence(Symptom.DEAD, "it refused the connections of " + who, forMs)
@@ -109,7 +109,7 @@ final class Testimonies {
     boolean isTroubled(BrokerImage broker, BrokerImage accused, ClusterImage image, long nowMs) {
         if (isOverdue(broker, nowMs)) return true;
         for (BrokerImage witness : witnesses(accused, image)) {
-            if (current(witness, nowMs) instanceof Testimony said && about(broker, said.all) != null) return true;
+            if (current(witness, nowMs) instanceof Report said && about(broker, said.all) != null) return true;
         }
         return false;
     }

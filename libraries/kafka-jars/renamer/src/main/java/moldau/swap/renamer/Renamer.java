@@ -72,7 +72,7 @@ public final class Renamer {
             byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
             byte[] complete = ProducerInternals.added(name, RemovedMethods.restored(name, linkable));
-            Files.write(target, Entrances.watched(name, ProducerTransactions.added(name, complete)));
+            Files.write(target, EntryPoints.watched(name, ProducerTransactions.added(name, complete)));
         } else if (path.endsWith(RenamedSource.JAVA)) {
             Files.writeString(target, RenamedSource.of(file));
         } else {

@@ -62,7 +62,7 @@ public final class StreamsAssignments {
                         List.of(new LastAssignmentConfig(STANDBYS, Integer.toString(limits.standbys()))));
     }
 
-    Decision<GroupRecord, StreamsAnswer> follow(StreamsGroup group, StreamsBeat beat) {
+    Decision<GroupRecord, StreamsAnswer> follow(StreamsGroup group, StreamsHeartbeat beat) {
         heard(group, beat);
         TopologyLayout layout = group.layout(topics);
         var records = new ArrayList<GroupRecord>();
@@ -82,7 +82,7 @@ public final class StreamsAssignments {
         return Decision.first(records, () -> step(group, beat, pauseMs));
     }
 
-    private void heard(StreamsGroup group, StreamsBeat beat) {
+    private void heard(StreamsGroup group, StreamsHeartbeat beat) {
         StreamsGroup.Presence presence = group.presence(beat.member());
         presence.sessionEndMs = beat.caller().nowMs() + beat.limits().sessionTimeoutMs();
         alarms.watch(group, presence.sessionEndMs);
@@ -94,7 +94,7 @@ public final class StreamsAssignments {
 
     /// How long the next assignment must wait. The assignment interval does not apply while no tasks are assigned,
     /// because no member is disrupted.
-    private static long pauseMs(StreamsGroup group, StreamsBeat beat) {
+    private static long pauseMs(StreamsGroup group, StreamsHeartbeat beat) {
         if (beat.caller().nowMs() < group.gathersUntilMs) return group.gathersUntilMs - beat.caller().nowMs();
         return group.isIdle() ? 0 : AssignmentPace.pauseMs(
                 group.targetWallMs(), beat.caller().wallMs(), beat.limits().assignmentIntervalMs());
@@ -121,7 +121,7 @@ public final class StreamsAssignments {
         return member.topologyEpoch() < group.topology().epoch();
     }
 
-    private Decision<GroupRecord, StreamsAnswer> step(StreamsGroup group, StreamsBeat beat, long pauseMs) {
+    private Decision<GroupRecord, StreamsAnswer> step(StreamsGroup group, StreamsHeartbeat beat, long pauseMs) {
         String member = beat.member();
         TaskStanding before = group.standing(member);
         TaskStanding now = before.hasReached(group.targetEpoch()) ? before
@@ -136,7 +136,7 @@ public final class StreamsAssignments {
         });
     }
 
-    private StreamsAnswer answer(StreamsGroup group, StreamsBeat beat, TaskStanding before, long pauseMs) {
+    private StreamsAnswer answer(StreamsGroup group, StreamsHeartbeat beat, TaskStanding before, long pauseMs) {
         TopologyLayout layout = group.layout(topics);
         TaskStanding now = group.standing(beat.member());
         var answer = StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member()).withMemberEpoch(now.epoch())
@@ -170,7 +170,7 @@ public final class StreamsAssignments {
 
     /// Returns the heartbeat interval. It is short for a member that waits for tasks, and grows with the wait. It is
     /// not shortened while source topics are missing, because applications give up on those after two intervals.
-    private static int intervalMs(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {
+    private static int intervalMs(StreamsGroup group, StreamsHeartbeat beat, TopologyLayout layout, long pauseMs) {
         boolean waits = !layout.missing().isEmpty()
                 || group.standing(beat.member()).phase() == TaskStanding.Phase.UNRELEASED;
         long waitMs = GroupStatus.MISSING_SOURCE_TOPICS.is(layout.obstacle()) ? Long.MAX_VALUE
@@ -180,7 +180,8 @@ public final class StreamsAssignments {
         return AssignmentPace.heartbeatIntervalMs(waitMs, beat.limits().heartbeatIntervalMs());
     }
 
-    private static List<Status> statuses(StreamsGroup group, StreamsBeat beat, TopologyLayout layout, long pauseMs) {
+    private static List<Status> statuses(
+            StreamsGroup group, StreamsHeartbeat beat, TopologyLayout layout, long pauseMs) {
         var all = new ArrayList<Status>(0);
         StreamsGroupMemberMetadataValue member = group.members().get(beat.member());
         if (isStale(group, member)) {

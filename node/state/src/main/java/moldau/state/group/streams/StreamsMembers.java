@@ -42,7 +42,7 @@ public final class StreamsMembers {
 
     public Decision<GroupRecord, StreamsAnswer> heartbeat(Caller caller, StreamsGroupHeartbeatRequest request) {
         String id = request.groupId();
-        var beat = new StreamsBeat(caller, request, limits.of(id));
+        var beat = new StreamsHeartbeat(caller, request, limits.of(id));
         String complaint = beat.complaint();
         if (!complaint.isEmpty()) return refuse(Errors.INVALID_REQUEST, complaint);
         return switch (groups.get(id)) {
@@ -58,7 +58,8 @@ public final class StreamsMembers {
     }
 
     /// @param first what has to be written before the group's own records
-    private Decision<GroupRecord, StreamsAnswer> join(StreamsGroup group, StreamsBeat beat, List<GroupRecord> first) {
+    private Decision<GroupRecord, StreamsAnswer> join(
+            StreamsGroup group, StreamsHeartbeat beat, List<GroupRecord> first) {
         GroupTopology topology = GroupTopology.of(beat.request().topology());
         String fault = topology.fault();
         if (!fault.isEmpty()) return refuse(Errors.STREAMS_INVALID_TOPOLOGY, fault);
@@ -117,13 +118,13 @@ public final class StreamsMembers {
                 || before.topologyEpoch() != now.topologyEpoch();
     }
 
-    private GroupRecord nextEpoch(StreamsGroup group, GroupTopology topology, StreamsBeat beat) {
+    private GroupRecord nextEpoch(StreamsGroup group, GroupTopology topology, StreamsHeartbeat beat) {
         return StreamsGroupRecords.head(group.id(), StreamsAssignments.head(group,
                 TopologyLayout.of(topology, topics::partitionCount), TopicDigest.of(topology.neededTopics(), topics),
                 beat.limits()).withEpoch(group.epoch() + 1));
     }
 
-    private Decision<GroupRecord, StreamsAnswer> stay(StreamsGroup group, StreamsBeat beat) {
+    private Decision<GroupRecord, StreamsAnswer> stay(StreamsGroup group, StreamsHeartbeat beat) {
         String instance = beat.request().instanceId();
         Heartbeat sender = beat.sender();
         Refusal refusal = instance == null ? null : sender.checkInstance(group.memberOf(instance));
@@ -159,7 +160,7 @@ public final class StreamsMembers {
         return claimed.stream().sorted().findFirst().orElse(null);
     }
 
-    private Decision<GroupRecord, StreamsAnswer> leave(StreamsGroup group, StreamsBeat beat) {
+    private Decision<GroupRecord, StreamsAnswer> leave(StreamsGroup group, StreamsHeartbeat beat) {
         if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
         var answer = new StreamsAnswer(StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
                 .withMemberEpoch(beat.request().memberEpoch()).withStatus(List.of()), List.of());

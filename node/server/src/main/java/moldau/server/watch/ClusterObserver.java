@@ -37,8 +37,8 @@ import org.slf4j.LoggerFactory;
 
 /// Gathers an [Observation]. Values that need requests to brokers stay unknown if those are slow. A single node without
 /// groups sends no requests.
-final class Lookout implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Lookout.class);
+final class ClusterObserver implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterObserver.class);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final long PATIENCE_MS = 5_000;
 
@@ -53,7 +53,7 @@ final class Lookout implements AutoCloseable {
     private final List<String> directories;
     private CompletableFuture<Answers> asked = CompletableFuture.completedFuture(Answers.NONE);
 
-    Lookout(NodeSettings settings, NodeConnection cluster, Containment containment) {
+    ClusterObserver(NodeSettings settings, NodeConnection cluster, Containment containment) {
         this.settings = settings;
         this.cluster = cluster;
         this.survey = new GroupSurvey(changes -> cluster.consumer(Job.WATCH, changes));

@@ -13,7 +13,7 @@ import java.util.Set;
 import moldau.schema.backport.CodeChanges;
 
 /// Instruments the entry-point classes, so that `ApacheBeside` checks the class path before one of them is used.
-final class Entrances {
+final class EntryPoints {
     private static final ClassDesc LOOKOUT = ClassDesc.of("moldau.swap.ApacheBeside");
     private static final Set<String> NAMES = Set.of(
             "org/apache/kafka/common/config/ConfigDef",
@@ -24,19 +24,19 @@ final class Entrances {
             "org/apache/kafka/streams/StreamsBuilder",
             "org/apache/kafka/streams/Topology");
 
-    private Entrances() {}
+    private EntryPoints() {}
 
     /// Inserts the class path check into the static initializer of an entry-point class. Other classes are returned
     /// unchanged.
     static byte[] watched(String name, byte[] classFile) {
         if (!NAMES.contains(name)) return classFile;
         ClassModel model = ClassFile.of().parse(classFile);
-        if (model.methods().stream().noneMatch(Entrances::isInitializer)) {
+        if (model.methods().stream().noneMatch(EntryPoints::isInitializer)) {
             return ClassFile.of().transformClass(model, ClassTransform.endHandler(type -> type.withMethodBody(
                     ConstantDescs.CLASS_INIT_NAME, ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
                     code -> look(code).return_())));
         }
-        return CodeChanges.applied(model, Entrances::isInitializer, new CodeTransform() {
+        return CodeChanges.applied(model, EntryPoints::isInitializer, new CodeTransform() {
             @Override
             public void atStart(CodeBuilder code) {
                 look(code);

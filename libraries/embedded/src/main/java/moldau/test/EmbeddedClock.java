@@ -9,7 +9,7 @@ import moldau.base.Loop;
 /// The clock of an embedded node between one start and stop. All threads see the test's wall-clock time. Monotonic time
 /// jumps separately for the controller's event loop, so that skipping a week for retention neither expires the broker's
 /// session nor causes an election.
-final class LifeClock implements Clock {
+final class EmbeddedClock implements Clock {
     /// The largest jump of monotonic time. It exceeds every timeout, and does not overflow as nanoseconds.
     private static final Duration LEAP_MAX = Duration.ofDays(366);
 
@@ -21,7 +21,7 @@ final class LifeClock implements Clock {
     /// The time at which the timers of the data loops stand still; null while they run.
     private volatile Long heldNanos;
 
-    LifeClock(LongSupplier dateAheadMs) {
+    EmbeddedClock(LongSupplier dateAheadMs) {
         this.dateAheadMs = dateAheadMs;
     }
 
@@ -46,14 +46,14 @@ final class LifeClock implements Clock {
             public long nowNanos() {
                 // Read the time before `heldNanos`. Otherwise a loop could see a jump, but miss that its timers were
                 // held before it.
-                long nowNanos = LifeClock.this.nowNanos();
+                long nowNanos = EmbeddedClock.this.nowNanos();
                 Long held = heldNanos;
                 return held == null || isOnController() ? nowNanos : held;
             }
 
             @Override
             public long wallMs() {
-                return LifeClock.this.wallMs();
+                return EmbeddedClock.this.wallMs();
             }
         };
     }

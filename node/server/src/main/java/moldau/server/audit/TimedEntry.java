@@ -5,4 +5,4 @@ import moldau.base.audit.AuditEntry;
 /// An entry with its time, as it waits to be written.
 ///
 /// @param count how many like it the entry stands for
-record Stamped(AuditEntry entry, long wallMs, long count) {}
+record TimedEntry(AuditEntry entry, long wallMs, long count) {}

@@ -24,7 +24,7 @@ import moldau.wire.message.SaslHandshakeResponse;
 ///    ▲                                                                                │
 ///    └────────────────────────── re-authentication (KIP-368) ◄────────────────────────┘
 /// ```
-final class LoggingIn implements Connection.Events {
+final class SaslClientLogin implements Connection.Events {
     /// All brokers since Kafka 2.2 know both versions.
     private static final int HANDSHAKE_VERSION = 1;
     private static final int AUTHENTICATE_VERSION = 1;
@@ -45,7 +45,7 @@ final class LoggingIn implements Connection.Events {
     /// @param lane exchanges with the same lane run one after the other; null for no such order
     /// @param exchanges supplies a new exchange for each authentication
     /// @param events the callbacks of the connection's owner
-    LoggingIn(String mechanism, Object lane, Supplier<Exchange> exchanges, Work work, Connection.Events events) {
+    SaslClientLogin(String mechanism, Object lane, Supplier<Exchange> exchanges, Work work, Connection.Events events) {
         this.mechanism = mechanism;
         this.lane = lane;
         this.exchanges = exchanges;

@@ -16,7 +16,7 @@ import moldau.wire.record.StreamsGroupMemberMetadataValue;
 import moldau.wire.record.StreamsGroupMemberMetadataValue.ClientTag;
 
 /// One heartbeat of a member of a streams group, and what it says.
-record StreamsBeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsLimits limits) {
+record StreamsHeartbeat(Caller caller, StreamsGroupHeartbeatRequest request, StreamsLimits limits) {
     Heartbeat sender() {
         return new Heartbeat(request.groupId(), member(), request.instanceId(), request.rackId(),
                 request.memberEpoch());

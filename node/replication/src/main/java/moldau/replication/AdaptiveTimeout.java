@@ -4,7 +4,7 @@ package moldau.replication;
 ///
 /// It tracks the worst recent delay and not an average, because pauses are rare and the timeout must outlast all of
 /// them.
-public final class UsualDelays {
+public final class AdaptiveTimeout {
     public static final long PATIENCE_MS_MIN = 1_000;
     public static final long PATIENCE_MS_MAX = 4_000;
     /// A process that has just started, or taken up a new duty, loads and compiles code. Its delays say nothing yet.

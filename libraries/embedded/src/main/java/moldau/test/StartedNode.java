@@ -31,19 +31,19 @@ import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.Response;
 
 /// One run of an embedded node, from start to stop, with the methods by which the test's thread waits for it.
-final class NodeLife {
+final class StartedNode {
     /// The timeout of every wait for the node, so that a test fails instead of hanging.
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration LOOK_AGAIN = Duration.ofNanos(500_000);
     private static final Duration LEAP_AGAIN = Duration.ofMillis(20);
 
-    private final LifeWorld world;
+    private final EmbeddedWorld world;
     private final Loop controller;
     private final Node node;
     private final LiveMembers members;
 
     /// Opens the log directories. The rest of the startup is asynchronous.
-    NodeLife(LifeWorld world, NodeSettings settings, String clusterId, OrderedFaults faults) {
+    StartedNode(EmbeddedWorld world, NodeSettings settings, String clusterId, OrderedFaults faults) {
         this.world = world;
         this.controller = world.loops().controller();
         this.members = new LiveMembers(settings.settings());

@@ -7,12 +7,12 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 
 /// Who sent a request, in Apache's types.
-record AskingClient(
+record ClientContext(
         String listenerName, SecurityProtocol securityProtocol, KafkaPrincipal principal, InetAddress clientAddress,
         int requestType, int requestVersion, String clientId, int correlationId) implements AuthorizableRequestContext {
 
-    static AskingClient of(Request request) {
-        return new AskingClient(request.listener().name(),
+    static ClientContext of(Request request) {
+        return new ClientContext(request.listener().name(),
                 SecurityProtocol.valueOf(request.listener().authentication().protocol().name()),
                 AdaptedPrincipals.apaches(request.principal()), address(request.host()), request.api().key(),
                 request.version(), request.clientId(), request.correlationId());

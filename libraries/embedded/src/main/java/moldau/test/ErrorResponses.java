@@ -43,11 +43,11 @@ import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
 
 /// Builds responses that fail a whole request, with the error code in the fields where clients look for it.
-final class ErrorAnswers {
+final class ErrorResponses {
     private static final int COORDINATORS_IN_ROWS = 4;
     private static final int GROUPS_IN_ROWS = 8;
 
-    private ErrorAnswers() {}
+    private ErrorResponses() {}
 
     /// The number of the error with that name.
     static short code(String name) {

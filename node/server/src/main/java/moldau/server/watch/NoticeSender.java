@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /// Delivers notices to one webhook or topic, in order and in the background. It retries for as long as the receiver is
 /// unavailable.
-final class NoticePost implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NoticePost.class);
+final class NoticeSender implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NoticeSender.class);
     /// The queue's capacity. When it is full, the oldest notices are dropped.
     private static final int WAITING_MAX = 1_000;
     private static final int PATIENCE_MS = 10_000;
@@ -44,7 +44,7 @@ final class NoticePost implements AutoCloseable {
     private final Thread thread;
     private volatile boolean isClosed;
 
-    private NoticePost(String name, Containment containment, Receiver receiver) {
+    private NoticeSender(String name, Containment containment, Receiver receiver) {
         this.containment = containment;
         this.name = name;
         this.receiver = receiver;
@@ -52,12 +52,12 @@ final class NoticePost implements AutoCloseable {
     }
 
     /// Only its host is ever logged: the rest may be a secret.
-    static NoticePost to(URI url, Containment containment) {
-        return new NoticePost(url.getHost(), containment, letter -> post(url, letter));
+    static NoticeSender to(URI url, Containment containment) {
+        return new NoticeSender(url.getHost(), containment, letter -> post(url, letter));
     }
 
-    static NoticePost to(NodeConnection cluster, String topic, Containment containment) {
-        return new NoticePost("topic " + topic, containment, letter -> write(cluster, topic, letter));
+    static NoticeSender to(NodeConnection cluster, String topic, Containment containment) {
+        return new NoticeSender("topic " + topic, containment, letter -> write(cluster, topic, letter));
     }
 
     private static void post(URI url, Letter letter) throws IOException {

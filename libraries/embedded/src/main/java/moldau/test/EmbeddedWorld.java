@@ -20,12 +20,12 @@ import org.slf4j.LoggerFactory;
 
 /// The threads, disks and network of an embedded node between one start and stop. Closing it acts like a process exit:
 /// all work stops, and files, locks and sockets are released, with or without a clean shutdown.
-final class LifeWorld extends OsWorld {
-    private static final Logger LOG = LoggerFactory.getLogger(LifeWorld.class);
+final class EmbeddedWorld extends OsWorld {
+    private static final Logger LOG = LoggerFactory.getLogger(EmbeddedWorld.class);
     private static final int WORKERS = 4;
     private static final Duration LAST_JOB_MAX = Duration.ofSeconds(10);
 
-    private final LifeClock clock;
+    private final EmbeddedClock clock;
     private final HeldPorts ports;
     private final Map<LogDir, MemoryDisk> memory;
     private final Consumer<Throwable> failures;
@@ -34,7 +34,7 @@ final class LifeWorld extends OsWorld {
     private final Set<Thread> workers = ConcurrentHashMap.newKeySet();
     private volatile boolean isOver;
 
-    private LifeWorld(Options options, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
+    private EmbeddedWorld(Options options, EmbeddedClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
             Consumer<Throwable> failures, AtomicReference<Throwable> failure) {
         super(options, clock.ofTimers());
         this.failure = failure;
@@ -47,7 +47,8 @@ final class LifeWorld extends OsWorld {
 
     /// @param memory the in-memory disks, which survive a restart; null for real directories
     /// @param failures is called with errors that would halt a standalone node
-    static LifeWorld of(String name, int loops, LifeClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
+    static EmbeddedWorld of(
+            String name, int loops, EmbeddedClock clock, HeldPorts ports, Map<LogDir, MemoryDisk> memory,
             Consumer<Throwable> failures) {
         var failure = new AtomicReference<Throwable>();
         Consumer<Throwable> noted = why -> {
@@ -60,7 +61,7 @@ final class LifeWorld extends OsWorld {
             LOG.error("A task on {} failed", where, what);
         });
         // A node serves until it is closed, also in a program whose main method has returned.
-        return new LifeWorld(options.withName(name).withLoops(loops).withWorkers(WORKERS).withDaemon(false), clock,
+        return new EmbeddedWorld(options.withName(name).withLoops(loops).withWorkers(WORKERS).withDaemon(false), clock,
                 ports, memory, noted, failure);
     }
 
@@ -74,7 +75,7 @@ final class LifeWorld extends OsWorld {
     }
 
     @Override
-    public LifeClock clock() {
+    public EmbeddedClock clock() {
         return clock;
     }
 

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-class UsualDelaysTest {
-    private final UsualDelays delays = new UsualDelays();
+class AdaptiveTimeoutTest {
+    private final AdaptiveTimeout delays = new AdaptiveTimeout();
 
     @Test
     void patienceFollowsTheWorstRecentDelayAndFades() {
