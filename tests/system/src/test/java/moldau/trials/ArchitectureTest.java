@@ -38,7 +38,7 @@ class ArchitectureTest {
 
     private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..",
             "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
-            "moldau.console..", "moldau.proxy..");
+            "moldau.replay..", "moldau.console..", "moldau.proxy..");
 
     /// Module to the modules it may see.
     private static final Map<String, Set<String>> MAY_SEE = new TreeMap<>(Map.ofEntries(
@@ -55,15 +55,17 @@ class ArchitectureTest {
             entry("http", Set.of("base", "wire", "client", "registry")),
             entry("balance", Set.of("base", "wire", "client")),
             entry("status", Set.of("base", "wire", "client")),
+            entry("replay", Set.of("base", "wire", "client")),
             entry("history", Set.of()),
             entry("backup", Set.of("base", "wire", "client", "registry", "status")),
-            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status", "history")),
+            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status", "history",
+                    "replay")),
             entry("proxy", Set.of("base", "wire", "client", "registry", "http")),
             entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
                     "http", "balance", "status", "history", "backup", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
-            entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
+            entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay",
                     "registry", "http", "balance", "status", "history", "backup", "server", "analytics", "broker"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.

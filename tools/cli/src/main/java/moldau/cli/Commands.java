@@ -47,6 +47,7 @@ import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Consume;
 import moldau.cli.topic.Produce;
+import moldau.cli.topic.ReplayCommand;
 import moldau.cli.topic.Top;
 import moldau.cli.topic.Topic;
 import moldau.cli.topic.Topics;
@@ -64,6 +65,7 @@ final class Commands {
             "topic create describe alter trim delete undelete",
             "produce",
             "consume",
+            "replay",
             "sql",
             "connect",
             "schema ls get add check delete config",
@@ -131,6 +133,7 @@ final class Commands {
             case "topic" -> Topic.run(terminal, rest);
             case "produce" -> Produce.run(terminal, rest);
             case "consume" -> Consume.run(terminal, rest);
+            case "replay" -> ReplayCommand.run(terminal, rest);
             case "sql" -> SqlCommand.run(terminal, rest);
             case "connect" -> ConnectCommand.run(terminal, rest);
             case "schema" -> SchemaCommand.run(terminal, rest);

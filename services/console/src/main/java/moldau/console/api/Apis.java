@@ -37,6 +37,7 @@ public final class Apis {
         new QuotaApi(cluster).answerOn(routes);
         var feeds = new FeedApi(cluster, routes);
         new RecordApi(cluster, views).answerOn(routes, feeds);
+        new ReplayApi(cluster).answerOn(routes);
         new ChartApi(cluster).answerOn(feeds);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);

@@ -28,6 +28,10 @@ final class Decoding {
     /// @param fields null if nothing was decoded
     record Printed(Received record, boolean isKeyJson, boolean isValueJson, RecordFields fields) {}
 
+    /// Whether records are only searched, or also printed as they are, decoded, or as rows of a table.
+    enum Use { SEARCH, PRINT, DECODE, TABLE }
+
+    private final Use use;
     private final PrintStream err;
     private final boolean decodes;
     private final boolean isSearch;
@@ -42,9 +46,15 @@ final class Decoding {
     private boolean hasExplainedSchema;
 
     Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
+        this(terminal, given, cluster,
+                given.all("--output").contains("csv") ? Use.TABLE : given.has("--decode") ? Use.DECODE : Use.PRINT);
+    }
+
+    Decoding(Terminal terminal, Arguments given, ClusterClients cluster, Use use) {
+        this.use = use;
         err = terminal.err();
-        boolean isTable = given.all("--output").contains("csv");
-        decodes = given.has("--decode") || isTable;
+        boolean isTable = use == Use.TABLE;
+        decodes = use == Use.DECODE || isTable;
         choices = ReadAsOptions.of(given);
         isSearch = given.has("--where");
         boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
@@ -117,7 +127,8 @@ final class Decoding {
         if (decoded instanceof Decoded.Unanswered it) throw it.why();
         if (decoded instanceof Decoded.Undecodable it && warnings < WARNINGS_MAX) {
             err.println("% the " + part + " at offset " + record.offset() + " of " + record.topic() + "-"
-                    + record.partition() + " cannot be decoded and is printed unchanged: " + Printable.escape(it.why())
+                    + record.partition() + " cannot be decoded and is " + (use == Use.SEARCH ? "searched" : "printed")
+                    + " unchanged: " + Printable.escape(it.why())
                     + (++warnings == WARNINGS_MAX ? " (further errors are not shown)" : ""));
         }
         return decoded;

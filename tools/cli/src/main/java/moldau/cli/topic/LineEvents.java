@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.function.BiConsumer;
+import java.util.function.IntSupplier;
 import moldau.cli.json.JsonStart;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -14,12 +15,16 @@ import moldau.registry.record.EpochUnit;
 /// Makes the records of an input's lines.
 ///
 /// @param notices prints the first notice of each kind, given the kind and the text
-record LineEvents(RecordOptions options, Encodings encodings, Parting parting, BiConsumer<String, String> notices) {
-    static LineEvents of(Terminal terminal, RecordOptions options, Encodings encodings, Parting parting) {
+record LineEvents(RecordOptions options, Encodings encodings, Parting parting, CarriedPartitions carried,
+        BiConsumer<String, String> notices) {
+    /// @param partitions gives the topic's number of partitions
+    static LineEvents of(
+            Terminal terminal, RecordOptions options, Encodings encodings, Parting parting, IntSupplier partitions) {
         var said = new HashSet<String>();
-        return new LineEvents(options, encodings, parting, (kind, text) -> {
+        BiConsumer<String, String> notices = (kind, text) -> {
             if (said.add(kind)) terminal.err().println("% " + text);
-        });
+        };
+        return new LineEvents(options, encodings, parting, new CarriedPartitions(partitions, notices), notices);
     }
 
     String topic() {
@@ -35,7 +40,7 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, B
         try {
             Event event = options.of(line, number);
             if (event.timestampMs() != Event.NOW) doubtTime(event.timestampMs(), number);
-            return new RecordImport.Row(event, encodings.apply(event, number));
+            return row(event, number);
         } catch (Failure misfit) {
             if (!parting.isWhole() && isBlank) return null;
             throw misfit;
@@ -44,8 +49,12 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, B
 
     /// A record of a CSV or JSON file, with what the command line gives to all records.
     RecordImport.Row completed(Event event, long line) {
-        Event read = options.completed(event);
-        return new RecordImport.Row(read, encodings.apply(read, line));
+        return row(options.completed(event), line);
+    }
+
+    private RecordImport.Row row(Event read, long line) {
+        Event encoded = encodings.apply(read, line);
+        return new RecordImport.Row(read, options.partition == Event.ANY ? carried.checked(encoded, line) : encoded);
     }
 
     private void doubtLines(byte[] first) {

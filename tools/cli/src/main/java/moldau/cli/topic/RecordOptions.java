@@ -14,7 +14,7 @@ final class RecordOptions {
     final String topic;
     private final byte[] key;
     private final List<Header> headers = new ArrayList<>();
-    private final int partition;
+    final int partition;
     private final Cutting format;
     final boolean isJson;
     private final boolean emptyIsNull;

@@ -18,7 +18,9 @@ import moldau.cli.terminal.Spelling;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -77,6 +79,7 @@ public final class Topic {
         Arguments given = Session.read(terminal, settings(Session.grammar(
                 "moldau topic create NAME... [-p 3] [-r 1] [--retention 7d] [--compact] [-c key=value]"))
                 .value("-r,--replicas", "count", "the replication factor")
+                .flag("--if-not-exists", "leave a topic that already exists as it is, and do not fail")
                 .flag("--dry-run", "validate the request, and create nothing"), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic name is required");
@@ -91,7 +94,16 @@ public final class Topic {
     private static void create(PrintStream out, ClusterClients cluster, Arguments given, String name) {
         var wanted = new Admin.NewTopic(name, given.integer("--partitions", -1),
                 given.small("--replicas", -1), configs(given));
-        CreateTopicsResponse.Topic made = cluster.admin().createTopic(wanted, given.has("--dry-run"));
+        CreateTopicsResponse.Topic made;
+        try {
+            made = cluster.admin().createTopic(wanted, given.has("--dry-run"));
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_ALREADY_EXISTS || !given.has("--if-not-exists")) throw refused;
+            cluster.awaitMade(name);
+            out.println(name + " already exists with " + count(cluster.topic(name).partitions().size(), "partition")
+                    + ", and was not changed");
+            return;
+        }
         // What is typed next may ask a node that has not heard of it yet.
         if (!given.has("--dry-run")) cluster.awaitMade(name);
         out.println((given.has("--dry-run") ? "would create " : "created ") + name + ": "

@@ -1,0 +1,68 @@
+package moldau.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+
+/// One batch of a replay in the [ReplayJournal]. It is stored as lines of text:
+///
+/// ```text
+///   records jobs 0 40 25     25 records from offset 40 of the replayed topic's partition 0 go to jobs
+///   end jobs 2 1800          jobs-2 ended at 1800 before the batch was sent
+/// ```
+///
+/// @param ends empty once the records are known to be written
+record JournalEntry(List<RecordSet.Member> records, Map<TopicPartition, Long> ends) {
+    static final int RECORDS_MAX = 1_000;
+
+    static JournalEntry sent(List<RecordSet.Member> records) {
+        return new JournalEntry(records, Map.of());
+    }
+
+    /// Whether a replay has only announced that it will send these records.
+    boolean isClaim() {
+        return !ends.isEmpty();
+    }
+
+    byte[] toBytes() {
+        var lines = new StringJoiner("\n");
+        for (int at = 0; at < records.size(); ) {
+            RecordSet.Member first = records.get(at);
+            int count = 1;
+            while (at + count < records.size() && records.get(at + count).equals(after(first, count))) count++;
+            lines.add("records " + first.target() + " " + first.partition() + " " + first.offset() + " " + count);
+            at += count;
+        }
+        ends.forEach((each, end) -> lines.add("end " + each.topic() + " " + each.partition() + " " + end));
+        return lines.toString().getBytes(UTF_8);
+    }
+
+    private static RecordSet.Member after(RecordSet.Member first, int distance) {
+        return new RecordSet.Member(first.target(), first.partition(), first.offset() + distance);
+    }
+
+    static JournalEntry of(Received stored) {
+        var records = new ArrayList<RecordSet.Member>();
+        var ends = new HashMap<TopicPartition, Long>();
+        String text = stored.value() == null ? "" : new String(stored.value(), UTF_8);
+        for (String line : text.lines().toList()) {
+            String[] words = line.split(" ");
+            if (line.matches("end \\S+ \\d{1,9} \\d{1,18}")) {
+                ends.put(new TopicPartition(words[1], Integer.parseInt(words[2])), Long.parseLong(words[3]));
+            } else if (line.matches("records \\S+ \\d{1,9} \\d{1,18} \\d{1,4}") && records.size() < RECORDS_MAX) {
+                var first = new RecordSet.Member(words[1], Integer.parseInt(words[2]), Long.parseLong(words[3]));
+                for (int i = 0; i < Integer.parseInt(words[4]); i++) records.add(after(first, i));
+            } else {
+                throw new ReplayFailure("Offset " + stored.offset() + " of " + stored.topic()
+                        + " is not a valid journal entry, so it is unknown what was sent before.");
+            }
+        }
+        return new JournalEntry(records, ends);
+    }
+}

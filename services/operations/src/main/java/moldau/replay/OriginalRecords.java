@@ -1,0 +1,80 @@
+package moldau.replay;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+
+/// Finds the records that dead letters name. Apache Kafka's brokers never copy a record's headers into its dead letter,
+/// and copy its key and value only on request.
+final class OriginalRecords {
+    /// Letters mostly come in the order of their records, so the following records are kept up to this size.
+    static final int CACHE_BYTES = 1 << 20;
+    /// The clock of a record's producer may be ahead of the broker's by so much.
+    private static final long CLOCK_SKEW_MS = 1_000;
+
+    private record Place(TopicPartition partition, long offset) {}
+
+    private record Bounds(long start, long end) {}
+
+    private final Admin admin;
+    private final RangeReader reader;
+    private final Map<TopicPartition, Bounds> bounds = new HashMap<>();
+    private final LinkedHashMap<Place, Received> cache = new LinkedHashMap<>();
+    private long cachedBytes;
+
+    OriginalRecords(Admin admin, RangeReader reader) {
+        this.admin = admin;
+        this.reader = reader;
+    }
+
+    /// @param letter whose origin exists
+    /// @return null if the record is gone, or the caller may not read it
+    Received find(Received stored, DeadLetter letter) {
+        Received found;
+        try {
+            found = read(new Place(letter.origin(), letter.offset()));
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
+            bounds.put(letter.origin(), new Bounds(0, 0));
+            return null;
+        }
+        return found != null && belongTogether(stored, found) ? found : null;
+    }
+
+    /// A topic that was created again has other records at the same offsets.
+    private static boolean belongTogether(Received letter, Received original) {
+        return letter.key() == null && letter.value() == null
+                ? original.timestampMs() <= letter.timestampMs() + CLOCK_SKEW_MS
+                : Arrays.equals(letter.key(), original.key()) && Arrays.equals(letter.value(), original.value());
+    }
+
+    private Received read(Place place) {
+        if (cache.containsKey(place)) return cache.get(place);
+        Bounds known = bounds.computeIfAbsent(place.partition,
+                each -> new Bounds(offset(each, Admin.EARLIEST), offset(each, Admin.LATEST)));
+        if (place.offset < known.start) return null;
+        var first = new ArrayList<Received>(1);
+        reader.read(place.partition, place.offset, known.end, () -> !first.isEmpty(), record -> {
+            if (first.isEmpty()) first.add(record);
+            else keep(new Place(place.partition, record.offset()), record);
+        });
+        return first.isEmpty() || first.getFirst().offset() != place.offset ? null : first.getFirst();
+    }
+
+    private long offset(TopicPartition partition, long which) {
+        return admin.offsets(List.of(partition), which).get(partition);
+    }
+
+    private void keep(Place place, Received record) {
+        if (cache.put(place, record) == null) cachedBytes += ReplayRecord.heapBytes(record);
+        while (cachedBytes > CACHE_BYTES) cachedBytes -= ReplayRecord.heapBytes(cache.pollFirstEntry().getValue());
+    }
+}

@@ -1,0 +1,162 @@
+package moldau.replay;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.Producer;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.replay.ReplayRequest.Option;
+import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.MetadataResponse;
+
+/// One replay. [#plan] reads the topic and changes nothing. [#send] reads the chosen records again and sends them, so
+/// records that arrive in between are left for the next replay. Both block.
+public final class Replay {
+    /// The producer must keep the order, and must give a record up before its claim in the journal expires.
+    public static final Map<String, String> PRODUCER_SETTINGS = Map.of("acks", "all", "enable.idempotence", "true",
+            "max.block.ms", "10000", "delivery.timeout.ms", "10000", "request.timeout.ms", "9000", "linger.ms", "1");
+
+    private static final int GROUPS_NAMED_MAX = 10;
+
+    private final Admin admin;
+    private final RangeReader source;
+    private final ReplayRequest request;
+    private final LongConsumer memory;
+    private final ReplayRouting routing;
+    private final ReplayJournal journal;
+    private ReplaySelection selection;
+    private ReplayPlan plan;
+    private ReplaySender sender;
+
+    /// @param source has the settings [RangeReader#OF_SOURCE]
+    /// @param lookups has the settings [RangeReader#OF_LOOKUPS]
+    /// @param memory is told the bytes that the replay is about to hold, and may throw
+    public Replay(Admin admin, RangeReader source, RangeReader lookups, ReplayRequest request, LongConsumer memory) {
+        this.admin = admin;
+        this.source = source;
+        this.request = request;
+        this.memory = memory;
+        if (request.topic().equals(request.journal())) throw new ReplayFailure("The journal cannot be replayed.");
+        if (request.target() != null) existing(request.target());
+        memory.accept(OriginalRecords.CACHE_BYTES + ReplaySender.BATCH_BYTES);
+        routing = new ReplayRouting(admin, request, new OriginalRecords(admin, lookups));
+        journal = new ReplayJournal(admin, lookups, request.journal(), existing(request.topic()), memory);
+    }
+
+    private MetadataResponse.Topic existing(String name) {
+        MetadataResponse.Topic topic = admin.topic(name);
+        if (topic == null) throw new ReplayFailure("The topic " + name + " does not exist.");
+        return topic;
+    }
+
+    /// @param check runs for each record that is read, and may throw to end the planning
+    public ReplayPlan plan(Runnable check) {
+        journal.load();
+        var notes = new ArrayList<String>();
+        Map<TopicPartition, Long> before = ends(notes);
+        // A slip of the topic's name must not append a whole topic to itself.
+        select(before, request.target() != null || request.condition() != null || request.has(Option.RANGE), check);
+        if (selection.feedsDeadLetterTopic()) select(before, false, check);
+        if (request.isOfOneRecord() && !selection.hasSeenRecord()) {
+            throw new ReplayFailure(request.topic() + " has no committed record at that offset.");
+        }
+        notes.addAll(selection.tally.notes());
+        if (!selection.counts.isEmpty()) notes.addAll(effects());
+        plan = new ReplayPlan(before, selection.counts, selection.samples,
+                selection.tally.count(ReplayTally.Remark.SENT_BEFORE), notes, selection.tally.problems());
+        return plan;
+    }
+
+    private Map<TopicPartition, Long> ends(List<String> notes) {
+        Map<TopicPartition, Long> written = admin.offsets(request.from().keySet(), Admin.LATEST);
+        var ends = new TreeMap<TopicPartition, Long>();
+        source.consumer().endOffsets(written.keySet()).forEach((each, stable) -> {
+            long wanted = Math.min(written.get(each), request.before().getOrDefault(each, Long.MAX_VALUE));
+            if (stable < wanted) notes.add("An open transaction hides " + each + " from offset " + stable + " on.");
+            ends.put(each, Math.min(stable, wanted));
+        });
+        return ends;
+    }
+
+    private void select(Map<TopicPartition, Long> before, boolean takesPlainRecords, Runnable check) {
+        selection = new ReplaySelection(request, routing, journal, memory, takesPlainRecords);
+        before.forEach((each, end) -> source.read(each, request.from().get(each), end, () -> false, record -> {
+            check.run();
+            selection.consider(record);
+        }));
+    }
+
+    private List<String> effects() {
+        var effects = new ArrayList<>(journal.doubts());
+        List<String> targets = selection.counts.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        List<String> groups = groupsReading(targets);
+        effects.add("Other groups will see these records too: every consumer of " + String.join(", ", targets)
+                + " gets them" + (groups.isEmpty() ? "." : ", including " + String.join(", ", groups) + "."));
+        for (String each : targets) {
+            if (routing.isCompacted(each)) effects.add(each + " is compacted: they replace their keys' newer values.");
+        }
+        effects.add(request.has(Option.KEEP_TIME)
+                ? "They keep their timestamps, so retention or a time to live may remove old ones at once."
+                : "They get the current time as their timestamp.");
+        effects.add("The topic " + request.journal() + " remembers what was sent, and is created if it is missing.");
+        return effects;
+    }
+
+    private List<String> groupsReading(List<String> topics) {
+        var names = new TreeSet<String>();
+        for (DescribeClusterResponse.Broker broker : admin.describeCluster().brokers()) {
+            try {
+                for (Groups.Progress each : admin.groups().progressAt(broker.brokerId())) {
+                    boolean reads = each.committed().keySet().stream().anyMatch(at -> topics.contains(at.topic()));
+                    if (reads) names.add(each.group().groupId());
+                }
+            } catch (Refused | Unreachable _) {
+                // The names are only examples, and the warning holds without them.
+            }
+        }
+        return names.stream().limit(GROUPS_NAMED_MAX).toList();
+    }
+
+    /// Sends what [#plan] has chosen. After a failure, another replay sends the rest.
+    ///
+    /// @param producer has the timeouts and guarantees of [#PRODUCER_SETTINGS]
+    /// @param isStopped ends the replay early
+    /// @return sentences about planned records that were not sent
+    public List<String> send(Producer producer, BooleanSupplier isStopped) {
+        sender = new ReplaySender(admin, producer, journal);
+        journal.storeSettledClaims(producer);
+        if (plan.count() > 0) journal.createIfMissing();
+        selection.firsts.forEach((index, first) -> source.read(new TopicPartition(request.topic(), index), first,
+                selection.lasts.get(index) + 1, isStopped, this::sendIfChosen));
+        sender.flush();
+        var problems = new ArrayList<>(sender.tally.problems());
+        long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);
+        assert missed >= 0 : missed;
+        if (missed > 0) {
+            String why = isStopped.getAsBoolean() ? "the replay was stopped" : "they were deleted after the preview";
+            problems.add("Not sent, because " + why + ": " + ReplayPlan.records(missed) + ".");
+        }
+        return problems;
+    }
+
+    private void sendIfChosen(Received stored) {
+        ReplayRecord record = ReplayRecord.of(stored);
+        if (!selection.chosen.contains(record.sentTo(routing.target(record)))) return;
+        ReplayRecord whole = routing.completed(record);
+        if (!whole.isLost()) sender.add(whole, routing.event(whole));
+    }
+
+    /// Returns how many records the brokers have acknowledged, also after [#send] has failed.
+    public long sent() {
+        return sender == null ? 0 : sender.sent();
+    }
+}

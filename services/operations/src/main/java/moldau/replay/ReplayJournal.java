@@ -1,0 +1,200 @@
+package moldau.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
+
+/// Remembers in a compacted topic which records of one topic have been replayed.
+///
+/// A replay claims a batch, sends it, and then replaces the claim with what was written. Of two replays that claim the
+/// same record, the first in the journal wins. A claim that was left by a crash is settled by searching the targets for
+/// the [ReplayMark]. Transactions would not do, because consumers read aborted records by default.
+final class ReplayJournal {
+    /// A replay hands records to its producer only for this long after it has claimed them.
+    static final Duration SENDING_MAX = Duration.ofSeconds(10);
+    /// By then the producer has also written them or given up, given [Replay#PRODUCER_SETTINGS].
+    private static final Duration CLAIM_LIFE = Duration.ofSeconds(30);
+    private static final int REPLICAS = 3;
+
+    private record Claim(JournalEntry entry, long expiresMs) {}
+
+    private final Admin admin;
+    private final RangeReader reader;
+    private final TopicPartition journal;
+    private final String source;
+    /// It has the topic's id, because a topic that is created again uses the same offsets for other records.
+    private final String keyPrefix;
+    private final RecordSet sent;
+    /// What other replays have sent since this one was planned.
+    private final RecordSet sentMeanwhile;
+    private final Map<String, Claim> claims = new HashMap<>();
+    /// The results of abandoned claims. A preview must not write them.
+    private final Map<String, JournalEntry> settled = new HashMap<>();
+    private final Set<String> doubts = new LinkedHashSet<>();
+    private long position;
+
+    ReplayJournal(Admin admin, RangeReader reader, String name, MetadataResponse.Topic source, LongConsumer memory) {
+        this.admin = admin;
+        this.reader = reader;
+        this.journal = new TopicPartition(name, 0);
+        this.source = source.name();
+        this.keyPrefix = source.name() + "/" + source.topicId() + "/";
+        this.sent = new RecordSet(memory);
+        this.sentMeanwhile = new RecordSet(memory);
+    }
+
+    /// Reads what earlier replays have sent. It waits for batches that may still be on their way.
+    void load() {
+        if (!explained(this::exists)) return;
+        readToEnd();
+        for (String key : List.copyOf(claims.keySet())) {
+            while (claims.containsKey(key) && System.currentTimeMillis() < claims.get(key).expiresMs) {
+                if (!admin.links().pause()) throw Unreachable.interrupted();
+                readToEnd();
+            }
+            Claim abandoned = claims.remove(key);
+            if (abandoned == null) continue;
+            settled.put(key, JournalEntry.sent(arrived(abandoned.entry)));
+            settled.get(key).records().forEach(sent::add);
+        }
+    }
+
+    boolean wasSent(RecordSet.Member record) {
+        return sent.contains(record);
+    }
+
+    /// Returns sentences about records that may be sent a second time.
+    Set<String> doubts() {
+        return doubts;
+    }
+
+    private boolean exists() {
+        return admin.topic(journal.topic()) != null;
+    }
+
+    private void readToEnd() {
+        explained(() -> position = read(admin.offsets(List.of(journal), Admin.LATEST).get(journal), sent));
+    }
+
+    /// @return the position after the reading
+    private long read(long before, RecordSet into) {
+        reader.read(journal, position, before, () -> false, record -> {
+            String key = record.key() == null ? "" : new String(record.key(), UTF_8);
+            if (key.startsWith(keyPrefix)) {
+                apply(key, record, into);
+            } else if (key.startsWith(source + "/")) {
+                doubts.add("An earlier topic named " + source + " was replayed. If this one is a copy of it, those"
+                        + " records are sent again.");
+            }
+        });
+        return Math.max(position, before);
+    }
+
+    private void apply(String key, Received record, RecordSet into) {
+        JournalEntry entry = JournalEntry.of(record);
+        if (entry.isClaim()) {
+            long claimedMs = Math.min(record.timestampMs(), System.currentTimeMillis());
+            claims.put(key, new Claim(entry, claimedMs + CLAIM_LIFE.toMillis()));
+        } else {
+            claims.remove(key);
+            entry.records().forEach(into::add);
+        }
+    }
+
+    private List<RecordSet.Member> arrived(JournalEntry claim) {
+        var missing = new HashSet<String>();
+        for (RecordSet.Member each : claim.records()) missing.add(mark(each));
+        claim.ends().forEach((target, from) -> {
+            MetadataResponse.Topic topic = admin.topic(target.topic());
+            if (topic == null || target.partition() >= topic.partitions().size()) return;
+            long end = admin.offsets(List.of(target), Admin.LATEST).get(target);
+            reader.read(target, from, end, missing::isEmpty, record -> missing.remove(ReplayMark.of(record)));
+        });
+        if (!missing.isEmpty()) {
+            doubts.add("An earlier replay was interrupted. Records of its last batch count as sent only if they are"
+                    + " still in their target.");
+        }
+        return claim.records().stream().filter(each -> !missing.contains(mark(each))).toList();
+    }
+
+    private String mark(RecordSet.Member record) {
+        return ReplayMark.text(source, record.partition(), record.offset());
+    }
+
+    void storeSettledClaims(Producer producer) {
+        settled.forEach((key, entry) -> write(producer, key, entry));
+        settled.clear();
+    }
+
+    void createIfMissing() {
+        if (exists()) return;
+        short replicas = (short) Math.min(REPLICAS, admin.describeCluster().brokers().size());
+        var topic = new Admin.NewTopic(journal.topic(), 1, replicas, Map.of("cleanup.policy", "compact"));
+        try {
+            explained(() -> admin.createTopic(topic, false));
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_ALREADY_EXISTS) throw refused;
+        }
+    }
+
+    /// @return the key for [#confirm]
+    /// @throws ReplayFailure if another replay has claimed or sent one of the records since [#load]
+    String claim(Producer producer, JournalEntry claim) {
+        assert claim.isClaim() && claim.records().size() <= JournalEntry.RECORDS_MAX : claim.records().size();
+        String key = keyPrefix + UUID.randomUUID();
+        long offset = write(producer, key, claim);
+        if (offset >= 0) explained(() -> position = read(offset, sentMeanwhile));
+        var wanted = new HashSet<>(claim.records());
+        boolean isFirst = offset >= 0 && wanted.stream().noneMatch(sentMeanwhile::contains)
+                && claims.values().stream().allMatch(each -> Collections.disjoint(wanted, each.entry.records()));
+        if (isFirst) return key;
+        confirm(producer, key, List.of());
+        throw new ReplayFailure("Another replay of " + source + " has taken some of these records.");
+    }
+
+    void confirm(Producer producer, String key, List<RecordSet.Member> written) {
+        write(producer, key, JournalEntry.sent(written));
+    }
+
+    private long write(Producer producer, String key, JournalEntry entry) {
+        var event = new Event(journal.topic(), 0, Event.NOW, key.getBytes(UTF_8), entry.toBytes(), List.of());
+        return explained(() -> {
+            try {
+                return producer.send(event).join().offset();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        });
+    }
+
+    /// The user has not named this topic, so a refusal has to say what it is for.
+    private <T> T explained(Supplier<T> call) {
+        try {
+            return call.get();
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
+            throw new Refused(refused.code(), "", "A replay notes what it has sent in the topic " + journal.topic()
+                    + ". You need Read and Write on that topic, and Create the first time.");
+        }
+    }
+}

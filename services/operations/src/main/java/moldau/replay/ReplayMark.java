@@ -1,0 +1,31 @@
+package moldau.replay;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.client.Received;
+import moldau.wire.batch.Header;
+
+/// The header that says which record a replayed one was made from, as `TOPIC/PARTITION/OFFSET`.
+final class ReplayMark {
+    static final String NAME = "__replay.source";
+
+    private ReplayMark() {}
+
+    static String text(String topic, int partition, long offset) {
+        return topic + "/" + partition + "/" + offset;
+    }
+
+    /// Returns the headers with the mark of `source`, which replaces that of an earlier replay.
+    static List<Header> added(List<Header> headers, Received source) {
+        var all = new ArrayList<>(headers);
+        all.removeIf(each -> each.key().equals(NAME));
+        all.add(Header.of(NAME, text(source.topic(), source.partition(), source.offset())));
+        return all;
+    }
+
+    /// Returns an empty string if the record has no mark.
+    static String of(Received record) {
+        for (Header each : record.headers()) if (each.key().equals(NAME)) return DeadLetter.text(each);
+        return "";
+    }
+}

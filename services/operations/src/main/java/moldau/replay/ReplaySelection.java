@@ -1,0 +1,141 @@
+package moldau.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.replay.ReplayRequest.Option;
+import moldau.replay.ReplayTally.Remark;
+
+/// Decides for each record of the replayed topic whether it is sent. It keeps offsets, and not the records.
+final class ReplaySelection {
+    private static final int SAMPLES = 5;
+    private static final int SAMPLE_BYTES = 60;
+    /// A dead letter that is written twice is recognized within so many letters.
+    private static final int RECENT_LETTERS = 20_000;
+    private static final int LETTER_HEAP_BYTES = 180;
+
+    /// The hashes tell records apart that had the same offset in a topic that was created again.
+    private record Failed(TopicPartition origin, long offset, int keyHash, int valueHash) {}
+
+    final RecordSet chosen;
+    final ReplayTally tally = new ReplayTally();
+    final SortedMap<TopicPartition, Long> counts = new TreeMap<>();
+    final List<ReplayPlan.Sample> samples = new ArrayList<>();
+    /// The first and the last chosen offset of each partition.
+    final Map<Integer, Long> firsts = new TreeMap<>();
+    final Map<Integer, Long> lasts = new HashMap<>();
+
+    private final ReplayRequest request;
+    private final ReplayRouting routing;
+    private final ReplayJournal journal;
+    private final LongConsumer memory;
+    private final boolean takesPlainRecords;
+    private final SequencedSet<Failed> recent = new LinkedHashSet<>();
+    private boolean hasSeenRecord;
+    private boolean hasSeenLetter;
+    private boolean hasChosenPlainRecord;
+
+    /// @param takesPlainRecords whether records are sent that are not dead letters
+    ReplaySelection(ReplayRequest request, ReplayRouting routing, ReplayJournal journal, LongConsumer memory,
+            boolean takesPlainRecords) {
+        this.request = request;
+        this.routing = routing;
+        this.journal = journal;
+        this.memory = memory;
+        this.takesPlainRecords = takesPlainRecords;
+        this.chosen = new RecordSet(memory);
+    }
+
+    /// Whether a record would be appended to the dead-letter topic that it is in, where nobody would process it.
+    boolean feedsDeadLetterTopic() {
+        return request.target() == null && hasSeenLetter && hasChosenPlainRecord;
+    }
+
+    boolean hasSeenRecord() {
+        return hasSeenRecord;
+    }
+
+    void consider(Received stored) {
+        hasSeenRecord = true;
+        ReplayRecord record = ReplayRecord.of(stored);
+        hasSeenLetter |= record.letter() != null;
+        String target = record.letter() != null || takesPlainRecords ? routing.target(record) : null;
+        boolean wasSent = target != null && !request.has(Option.AGAIN) && journal.wasSent(record.sentTo(target));
+        if (wasSent) remember(record);
+        if (!isOfGroup(record)) return;
+        if (!wasSent || request.condition() != null) record = routing.completed(record);
+        if (request.condition() != null && !request.condition().test(record.searchable())) return;
+        Remark obstacle = wasSent ? Remark.SENT_BEFORE : obstacle(record, target);
+        if (obstacle != null) remark(obstacle, stored);
+        else choose(record, target);
+    }
+
+    private boolean isOfGroup(ReplayRecord record) {
+        return request.group() == null || record.letter() != null && request.group().equals(record.letter().group());
+    }
+
+    private Remark obstacle(ReplayRecord record, String target) {
+        if (target == null) return Remark.NO_TARGET;
+        // A copy in the same topic matches the same condition, so each run would send the last run's copies.
+        boolean isCopy = target.equals(request.topic()) && ReplayMark.of(record.stored()).startsWith(target + "/");
+        if (isCopy && !request.isOfOneRecord()) return Remark.COPY;
+        if (recent.contains(failed(record))) return Remark.DUPLICATE;
+        if (routing.partitions(target) == 0) return Remark.UNKNOWN_TARGET;
+        if (record.isLost()) return Remark.LOST;
+        return record.content().key() == null && routing.isCompacted(target) ? Remark.NO_KEY : null;
+    }
+
+    private void choose(ReplayRecord record, String target) {
+        Received stored = record.stored();
+        var partition = new TopicPartition(target, routing.partition(record));
+        remember(record);
+        hasChosenPlainRecord |= record.letter() == null;
+        chosen.add(record.sentTo(target));
+        counts.merge(partition, 1L, Long::sum);
+        firsts.putIfAbsent(stored.partition(), stored.offset());
+        lasts.put(stored.partition(), stored.offset());
+        if (record.mayLackParts()) remark(Remark.NO_HEADERS, stored);
+        if (!routing.isWhereKeyHashes(record)) remark(Remark.KEY_ELSEWHERE, stored);
+        if (samples.size() == SAMPLES) return;
+        samples.add(new ReplayPlan.Sample(stored.partition(), stored.offset(), partition,
+                excerpt(record.content().key()), excerpt(record.content().value())));
+    }
+
+    private void remark(Remark remark, Received stored) {
+        tally.add(remark, stored.partition(), stored.offset());
+    }
+
+    private void remember(ReplayRecord record) {
+        Failed failed = failed(record);
+        if (failed == null || !recent.add(failed)) return;
+        if (recent.size() > RECENT_LETTERS) recent.removeFirst();
+        else memory.accept(LETTER_HEAP_BYTES);
+    }
+
+    /// Returns null unless the record is a dead letter that names an offset.
+    private static Failed failed(ReplayRecord record) {
+        DeadLetter letter = record.letter();
+        if (letter == null || letter.origin() == null || letter.offset() < 0) return null;
+        return new Failed(letter.origin(), letter.offset(), Arrays.hashCode(record.stored().key()),
+                Arrays.hashCode(record.stored().value()));
+    }
+
+    private static String excerpt(byte[] bytes) {
+        if (bytes == null) return null;
+        if (bytes.length <= SAMPLE_BYTES) return new String(bytes, UTF_8);
+        String start = new String(bytes, 0, SAMPLE_BYTES, UTF_8);
+        // The last character may have been cut in two.
+        return start.substring(0, start.offsetByCodePoints(start.length(), -1)) + "…";
+    }
+}

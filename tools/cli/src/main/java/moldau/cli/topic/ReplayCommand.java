@@ -1,0 +1,152 @@
+package moldau.cli.topic;
+
+import java.io.PrintStream;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.base.Printable;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.ReadAsOptions;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Producer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.replay.RangeReader;
+import moldau.replay.Replay;
+import moldau.replay.ReplayFailure;
+import moldau.replay.ReplayPlan;
+import moldau.replay.ReplayRequest;
+import moldau.replay.ReplayRequest.Option;
+
+/// `moldau replay TOPIC`: sends dead letters back, or other records again.
+public final class ReplayCommand {
+    /// The target's own limit is to decide whether a record is too large.
+    private static final String REQUEST_BYTES = Integer.toString(32 << 20);
+
+    private ReplayCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, RegistryOption.addTo(ReadAsOptions.addTo(Session.grammar(
+                "moldau replay TOPIC [--where condition] [-p partition] [-o offset] [--to topic] [--dry-run | --yes]")
+                .value("--where", "condition", "send only records that match, such as 'total > 100 and key = \"a\"'")
+                .value("-g,--group", "group", "send only the dead letters of this share group or parallel consumer")
+                .value("-p,--partition", "number", "read only this partition")
+                .value("-o,--offset", "offset", "one record, such as 42, or a range: 100:200, 42:end, -10 or @-2h")
+                .value("--to", "topic", "the topic to write to (default: the one that each record came from)")
+                .flag("--by-key", "choose partitions by the key's hash, as Java's producer does")
+                .flag("--keep-time", "keep the records' timestamps (default: the current time)")
+                .flag("--again", "also send records that an earlier replay has sent")
+                .value("--journal", "topic",
+                        "the topic that remembers what was sent (default: " + ReplayRequest.DEFAULT_JOURNAL + ")")
+                .flag("--dry-run", "show what would be sent, and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation"))), words);
+        if (given == null) return Exit.OK;
+        String topic = given.onlyWord("the name of a topic");
+        for (String each : List.of(ReadAsOptions.KEY, ReadAsOptions.VALUE)) given.require(each, "--where");
+        if (given.get("--where", "all").isBlank()) throw given.grammar().misused("--where needs a condition");
+        Span span = Span.parse(given.get("--offset", "start"), System.currentTimeMillis(), given.grammar());
+        return Session.run(terminal, given, topic, cluster -> {
+            try {
+                return replay(terminal, given, cluster, topic, span);
+            } catch (ReplayFailure e) {
+                throw failure(e.getMessage());
+            }
+        });
+    }
+
+    private static Failure failure(String message) {
+        return Failure.of(Exit.FAILED, "M-2160 REPLAY_INCOMPLETE", message);
+    }
+
+    private static int replay(Terminal terminal, Arguments given, ClusterClients cluster, String topic, Span span) {
+        var decoding = new Decoding(terminal, given, cluster, Decoding.Use.SEARCH);
+        ReplayRequest request = request(given, cluster.admin(), topic, span, decoding);
+        try (Consumer source = cluster.consumer(RangeReader.OF_SOURCE);
+                Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS)) {
+            var replay = new Replay(cluster.admin(), RangeReader.of(source), RangeReader.of(lookups), request, _ -> {});
+            ReplayPlan plan = replay.plan(() -> {});
+            decoding.explain();
+            print(terminal.out(), plan);
+            if (given.has("--dry-run")) {
+                terminal.out().println("would send " + ReplayPlan.records(plan.count()));
+                return Exit.OK;
+            }
+            String question = "This will send " + ReplayPlan.records(plan.count()) + ".";
+            if (plan.count() > 0 && !Session.isConfirmed(terminal, given, question)) return Exit.FAILED;
+            List<String> problems = send(terminal, cluster, replay);
+            if (problems.isEmpty() && plan.problems().isEmpty()) return Exit.OK;
+            throw failure(Stream.concat(plan.problems().stream(), problems.stream()).collect(Collectors.joining(" ")));
+        }
+    }
+
+    private static ReplayRequest request(Arguments given, Admin admin, String topic, Span span, Decoding decoding) {
+        List<TopicPartition> partitions = admin.partitions(topic);
+        if (given.has("--partition")) {
+            int index = given.integer("--partition", 0, 0);
+            if (index >= partitions.size()) throw given.grammar().misused(topic + " has no partition " + index);
+            partitions = List.of(partitions.get(index));
+        }
+        Map<TopicPartition, Long> from = Span.offsets(admin, partitions, span.from());
+        Map<TopicPartition, Long> before = span.to() == null ? Map.of() : Span.offsets(admin, partitions, span.to());
+        if (span.to() == null && span.from() instanceof Span.Point.At(long offset)) {
+            if (partitions.size() > 1) throw given.grammar().misused("-o " + offset + " names one record: add -p");
+            from = Map.of(partitions.getFirst(), offset);
+            before = Map.of(partitions.getFirst(), offset + 1);
+        }
+        var options = EnumSet.noneOf(Option.class);
+        if (given.has("--offset")) options.add(Option.RANGE);
+        if (given.has("--again")) options.add(Option.AGAIN);
+        if (given.has("--by-key")) options.add(Option.BY_KEY);
+        if (given.has("--keep-time")) options.add(Option.KEEP_TIME);
+        Predicate<Received> condition = given.has("--where") ? record -> decoding.apply(record) != null : null;
+        return new ReplayRequest(topic, from, before, condition, given.get("--group", null), given.get("--to", null),
+                options, given.get("--journal", ReplayRequest.DEFAULT_JOURNAL));
+    }
+
+    private static void print(PrintStream out, ReplayPlan plan) {
+        if (plan.count() > 0) {
+            var samples = new Table("PARTITION", "OFFSET", "TO", "KEY", "VALUE");
+            for (ReplayPlan.Sample each : plan.samples()) {
+                samples.row(each.partition(), each.offset(), each.target(), Objects.toString(each.key(), "-"),
+                        Objects.toString(each.value(), "-"));
+            }
+            samples.print(out);
+            out.println();
+        }
+        if (plan.count() > plan.samples().size()) {
+            var counts = new Table("TO", "RECORDS IN ALL");
+            plan.counts().forEach((target, count) -> counts.row(target, count));
+            counts.print(out);
+            out.println();
+        }
+        for (String each : plan.problems()) out.println(each);
+        for (String each : plan.notes()) out.println(Printable.escape(each));
+        if (plan.sentBefore() > 0) out.println("Add --again to repeat what was sent before.");
+        out.flush();
+    }
+
+    private static List<String> send(Terminal terminal, ClusterClients cluster, Replay replay) {
+        cluster.prefer("max.request.size", REQUEST_BYTES);
+        try (Stopping stopping = Stopping.onSignal(); Producer producer = cluster.producer(Replay.PRODUCER_SETTINGS)) {
+            try {
+                return replay.send(producer, stopping::isAsked);
+            } finally {
+                terminal.out().println("sent " + ReplayPlan.records(replay.sent()));
+                terminal.out().flush();
+            }
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package moldau.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import moldau.cli.terminal.Exit;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Murmur2;
+import moldau.client.Producer;
+import moldau.replay.ReplayPlan;
+import moldau.wire.batch.Header;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("long")
+@Tag("services")
+class ReplayCommandTest extends CommandsOnNode {
+    private static final String QUEUE = "__dlq.errors.";
+
+    private static byte[] bytes(String text) {
+        return text == null ? null : text.getBytes(UTF_8);
+    }
+
+    private static Map<String, String> connection() {
+        return Map.of("bootstrap.servers", server.bootstrapServers());
+    }
+
+    private static void write(Event... events) {
+        try (Producer producer = Producer.open(connection())) {
+            Stream.of(events).map(producer::send).toList().forEach(CompletableFuture::join);
+        }
+    }
+
+    /// Creates a topic with three partitions, and its dead-letter topic with one.
+    private static void create(String topic) {
+        ok("", "topic", "create", topic, "-p", "3");
+        ok("", "topic", "create", "dlq." + topic, "-p", "1");
+    }
+
+    /// Returns the dead letter of a record in partition 2.
+    private static Event letter(String prefix, String topic, long offset, String value, Header... own) {
+        var headers = new ArrayList<>(List.of(own));
+        headers.addAll(List.of(Header.of(prefix + "topic", topic), Header.of(prefix + "partition", "2"),
+                Header.of(prefix + "offset", "" + offset), Header.of(prefix + "group", "g" + offset)));
+        return new Event("dlq." + topic, 0, Event.NOW, value == null ? null : bytes("k"), bytes(value), headers);
+    }
+
+    private static String replay(int count, String... words) {
+        String out = ok("", Stream.concat(Stream.of("replay", "--yes"), Stream.of(words)).toArray(String[]::new));
+        assertTrue(out.endsWith("sent " + ReplayPlan.records(count) + "\n"), out);
+        return out;
+    }
+
+    private static void fails(String reason, String... words) {
+        Said said = say("", words);
+        assertTrue(said.exit() != Exit.OK && said.err().contains(reason), said.toString());
+    }
+
+    @Test
+    void deadLettersGoBackToTheirPartitionWithTheirOwnHeadersOnce() {
+        create("back");
+        Event first = letter(QUEUE, "back", 0, "a", Header.of("trace", "1"));
+        write(first, first, letter("__streams.errors.", "back", 1, "b", Header.of("trace", "2")));
+        assertTrue(ok("", "replay", "dlq.back", "--dry-run").contains("Other groups will see"));
+        fails("--yes", "replay", "dlq.back");
+        assertEquals("", read("back"));
+        replay(2, "dlq.back");
+        assertEquals("2 k a trace=1,__replay.source=dlq.back/0/0\n2 k b trace=2,__replay.source=dlq.back/0/2\n",
+                read("back", "-f", "%p %k %v %h\\n"));
+        ok("", "topic", "trim", "back", "--before", "end", "--yes");
+        replay(0, "dlq.back");
+        replay(1, "dlq.back", "--again", "--group", "g1");
+        assertEquals("b\n", read("back"));
+    }
+
+    @Test
+    void aLetterWithoutACopyIsCompletedFromItsOriginalAndNeverSentEmpty() {
+        create("bare");
+        write(Stream.of("gone", "kept", "other").map(each ->
+                new Event("bare", 2, Event.NOW, bytes("k"), bytes(each), List.of(Header.of("trace", each))))
+                .toArray(Event[]::new));
+        write(letter(QUEUE, "bare", 0, null), letter(QUEUE, "bare", 1, null), letter(QUEUE, "bare", 2, "other"));
+        ok("", "topic", "trim", "bare", "--before", "1", "--yes");
+        replay(1, "dlq.bare", "--where", "kept");
+        fails("has no copy", "replay", "dlq.bare", "--yes");
+        assertEquals(List.of("kept trace=kept,__replay.source=dlq.bare/0/1",
+                "other trace=other,__replay.source=dlq.bare/0/2"),
+                read("bare", "-f", "%v %h\\n").lines().skip(2).toList());
+    }
+
+    @Test
+    void conditionsThatOverlapRepeatNeitherRecordsNorTheirCopies() {
+        fill("plain", "{\"n\":1}\n{\"n\":2}\n{\"n\":3}\n");
+        fails("--to", "replay", "plain", "--yes");
+        replay(1, "plain", "--where", "n > 2");
+        replay(1, "plain", "--where", "n > 1");
+        replay(1, "plain", "-o", "0");
+        replay(0, "plain", "--where", "n > 0");
+        fails("no committed record", "replay", "plain", "-o", "99", "--yes");
+        assertEquals("123321", read("plain").replaceAll("\\D", ""));
+    }
+
+    @Test
+    void anotherNumberOfPartitionsGoesByKey() {
+        fill("narrow", "a 1\nb 1\nc 1\nd 1\n", "-f", "%k %v\\n");
+        ok("", "topic", "create", "wide", "-p", "5");
+        replay(4, "narrow", "--to", "wide");
+        for (String each : read("wide", "-f", "%k%p\\n").lines().toList()) {
+            assertEquals("" + Murmur2.partition(bytes(each.substring(0, 1)), 5), each.substring(1));
+        }
+        assertTrue(say(read("narrow", "-o", "json"), "produce", "wide", "--json").err().contains("partition by key"));
+    }
+
+    @Test
+    void pipedDeadLettersReturnToTheirPartition() {
+        create("piped");
+        write(letter(QUEUE, "piped", 0, "a"));
+        ok(read("dlq.piped", "-o", "json"), "produce", "piped", "--json");
+        assertEquals("2 a\n", read("piped", "-f", "%p %v\\n"));
+    }
+
+    @Test
+    void replaysAtTheSameTimeSendEachRecordOnce() {
+        String numbers = IntStream.range(0, 3_500).mapToObj(each -> each + "\n").collect(Collectors.joining());
+        fill("many", numbers);
+        ok("", "topic", "create", "once", "-p", "1");
+        Runnable run = () -> say("", "replay", "many", "--to", "once", "--yes");
+        Stream.generate(() -> CompletableFuture.runAsync(run, Thread::startVirtualThread)).limit(3).toList()
+                .forEach(CompletableFuture::join);
+        run.run();
+        assertEquals(numbers, read("once"));
+    }
+
+    @Test
+    void aBatchThatWasInterruptedIsCompleted() {
+        fill("cut", "a\nb\nc\n");
+        fill("rest", "a\n", "-H", "__replay.source=cut/0/0");
+        ok("", "topic", "create", "notes", "--compact");
+        try (Admin admin = Admin.open(connection())) {
+            write(new Event("notes", 0, 1, bytes("cut/" + admin.topic("cut").topicId() + "/killed"),
+                    bytes("records rest 0 0 3\nend rest 0 0"), List.of()));
+        }
+        replay(2, "cut", "--to", "rest", "--journal", "notes");
+        assertEquals("a\nb\nc\n", read("rest"));
+        ok("", "topic", "trim", "rest", "--before", "end", "--yes");
+        replay(0, "cut", "--to", "rest", "--journal", "notes");
+    }
+
+    @Test
+    void aRecordThatIsTooLargeIsReportedAndCanBeSentLater() {
+        fill("large", "a\n" + "x".repeat(5_000) + "\nc\n");
+        ok("", "topic", "create", "small", "-p", "1", "-c", "max.message.bytes=1000");
+        fails("max.message.bytes", "replay", "large", "--to", "small", "--yes");
+        assertEquals("a\nc\n", read("small"));
+        ok("", "topic", "alter", "small", "-c", "max.message.bytes=10000");
+        replay(1, "large", "--to", "small");
+    }
+
+    @Test
+    void aTopicThatIsCreatedAgainHasNewRecords() {
+        fill("twice", "a\n");
+        replay(1, "twice", "-o", "0");
+        assertTrue(ok("", "topic", "create", "twice", "--if-not-exists").contains("already exists"));
+        ok("", "topic", "delete", "twice", "--yes");
+        fill("twice", "b\n");
+        assertTrue(replay(1, "twice", "-o", "0").contains("An earlier topic"));
+    }
+}
