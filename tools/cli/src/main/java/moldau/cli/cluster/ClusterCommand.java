@@ -15,6 +15,7 @@ import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau cluster up|status|extensions|kill|stop|start|down`.
@@ -92,7 +93,7 @@ public final class ClusterCommand {
 
     private static void screen(Terminal terminal, LocalCluster cluster, List<LocalNode> nodes, long tookMs) {
         var out = terminal.out();
-        String moldau = System.getenv().getOrDefault("MOLDAU_COMMAND", "moldau");
+        String moldau = ShellWords.moldau(terminal);
         out.println(nodes.size() + " nodes in " + cluster.folder().toAbsolutePath().normalize());
         for (LocalNode each : nodes) out.println("  node " + each.id() + "  " + each.address());
         String console = nodes.getFirst().awaitConsole();

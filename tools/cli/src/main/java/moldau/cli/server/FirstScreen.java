@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import moldau.broker.Node;
 import moldau.cli.local.NodeFolders;
+import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
 import moldau.server.Server;
 import moldau.server.Version;
@@ -18,8 +19,8 @@ final class FirstScreen {
         PrintStream out = terminal.out();
         Node node = server.node();
         String kafka = server.bootstrapServers();
-        String more = kafka.endsWith(":9092") ? "" : " -b " + kafka;
-        String moldau = System.getenv().getOrDefault("MOLDAU_COMMAND", "moldau");
+        String more = kafka.endsWith(":9092") ? "" : " -b " + ShellWords.quoted(kafka);
+        String moldau = ShellWords.moldau(terminal);
         out.println(Version.text());
         out.println("  data     " + Path.of(node.settings().logDirs().getFirst()).toAbsolutePath());
         out.println("  Kafka    " + kafka);
@@ -30,7 +31,7 @@ final class FirstScreen {
         out.println("  ready in " + tookMs + " ms");
         out.println();
         if (!isDevelopment && securing == null) {
-            cluster(out, moldau, kafka);
+            cluster(out, moldau, ShellWords.quoted(kafka));
             return;
         }
         out.println("In another terminal:");
@@ -57,9 +58,7 @@ final class FirstScreen {
     /// What names the data of this node, if they are not where every command looks.
     private static String whose(String dir) {
         if (Path.of(dir).equals(Path.of(NodeFolders.DEVELOPMENT))) return "";
-        String path = Path.of(dir).toAbsolutePath().toString();
-        boolean isPlain = path.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+@".indexOf(c) >= 0);
-        return " --set log.dirs=" + (isPlain ? path : "'" + path.replace("'", "'\\''") + "'");
+        return " --set log.dirs=" + ShellWords.quoted(Path.of(dir).toAbsolutePath().toString());
     }
 
     private static void cluster(PrintStream out, String moldau, String kafka) {
