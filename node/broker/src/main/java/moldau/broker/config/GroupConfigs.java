@@ -29,6 +29,10 @@ public final class GroupConfigs {
             texts.put(assignor, layers.effective()
                     .get(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS).getFirst());
         }
+        // With ACLs, a copy could show a job to somebody who may read only the dead letters, so it must be asked for.
+        boolean copiesByDefault = texts.containsKey(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key())
+                && layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isBlank();
+        if (copiesByDefault) texts.putIfAbsent(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.key(), "true");
         return Settings.parse(GroupSettings.TABLE, texts).orThrow();
     }
 }

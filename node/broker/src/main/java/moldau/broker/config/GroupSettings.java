@@ -28,7 +28,8 @@ public final class GroupSettings {
                     .note("A member that sends no heartbeat for this long is removed."));
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
             TABLE.add(ofBoolean("errors.deadletterqueue.copy.record.enable", false)
-                    .note("Whether the whole record goes to the dead-letter topic."));
+                    .note("Whether a dead letter has the record's key, value and headers. In a cluster without an"
+                            + " authorizer, naming a dead-letter topic makes true the default."));
     public static final Setting<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME =
             TABLE.add(ofString("errors.deadletterqueue.topic.name", "")
                     .note("Where the share group puts what it could not process."));

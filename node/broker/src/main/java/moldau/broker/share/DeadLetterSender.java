@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import moldau.base.Disk;
 import moldau.base.Guard;
 import moldau.base.Printable;
@@ -57,6 +58,7 @@ import org.slf4j.LoggerFactory;
 public final class DeadLetterSender implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterSender.class);
     private static final String HEADER = "__dlq.errors.";
+    private static final int HEADER_HEAP_BYTES = 128;
     private static final long PAUSE_NANOS = 250_000_000;
     private static final int TIMEOUT_MS = 20_000;
     private static final int CREATE_VERSION = 7;
@@ -254,6 +256,7 @@ public final class DeadLetterSender implements Component {
                 var original = originals.get(offset);
                 ByteBuffer key = original == null ? null : original.key();
                 ByteBuffer value = original == null ? null : original.value();
+                if (original != null) headers = withOwn(original, headers, bytesMax - Batch.HEADER_SIZE);
                 long size = BatchBuilder.sizeMaxOf(key, value, headers);
                 if (size > room && builder.count() > 0) break;
                 builder.append(wallMs, size > room ? null : key, size > room ? null : value, headers);
@@ -262,6 +265,13 @@ public final class DeadLetterSender implements Component {
             ByteBuffer built = builder.build(Head.DEFAULT);
             return new Letters(ByteBuffer.allocate(built.remaining()).put(built).flip(), offset - 1);
         }
+    }
+
+    /// Puts the record's own headers before the letter's, unless that would leave no room for its key and value.
+    private static List<Header> withOwn(moldau.wire.batch.Record original, List<Header> added, long room) {
+        List<Header> all = Stream.concat(
+                original.headers().stream().filter(each -> !each.key().startsWith(HEADER)), added.stream()).toList();
+        return BatchBuilder.sizeMaxOf(original.key(), original.value(), all) <= room ? all : added;
     }
 
     /// Finds the dead records that lie in one batch of the log; deleted ones stay without.
@@ -295,8 +305,9 @@ public final class DeadLetterSender implements Component {
                 if (!(fits ? records.next() : records.pass()) || records.offset() > dead.last()) break;
                 long size = (long) Math.max(0, records.keySize()) + Math.max(0, records.valueSize());
                 if (records.offset() < dead.first() || !fits || size > bytesMax) continue;
-                into.put(records.offset(), records.recordWithoutHeaders());
-                room -= size;
+                boolean keepsHeaders = records.headersFit() && records.size() <= bytesMax;
+                into.put(records.offset(), keepsHeaders ? records.record() : records.recordWithoutHeaders());
+                room -= keepsHeaders ? records.size() + (long) HEADER_HEAP_BYTES * records.headerCount() : size;
                 if (room < 0) return records.offset();
             }
         } catch (TooLargeToUnpack _) {
