@@ -3,10 +3,12 @@ package moldau.client;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.GroupBytes;
@@ -54,7 +56,7 @@ public final class Groups {
 
     /// Returns the operations that only share groups have.
     public ShareGroups shares() {
-        return new ShareGroups(this);
+        return new ShareGroups(this, links);
     }
 
     /// Returns the operations that only streams groups have.
@@ -143,6 +145,46 @@ public final class Groups {
             }
         }
         return found;
+    }
+
+    /// Describes groups that one broker coordinates, by name. Share groups are left out, and so are groups that have
+    /// been deleted meanwhile or that the caller may not describe.
+    public Map<String, GroupDescription> describeAt(int broker, List<ListGroupsResponse.Group> groups) {
+        Endpoint at = links.broker(broker);
+        var found = new TreeMap<String, GroupDescription>();
+        for (int from = 0; from < groups.size(); from += AT_ONCE) {
+            var byType = new TreeMap<String, List<String>>();
+            for (var each : groups.subList(from, Math.min(groups.size(), from + AT_ONCE))) {
+                String type = each.groupType().toLowerCase(Locale.ROOT);
+                byType.computeIfAbsent(type, _ -> new ArrayList<>()).add(each.groupId());
+            }
+            byType.forEach((type, names) -> describeAt(at, type, names).forEach(each -> found.put(each.group(), each)));
+        }
+        return found;
+    }
+
+    private Stream<GroupDescription> describeAt(Endpoint at, String type, List<String> names) {
+        return switch (type) {
+            // Apache Kafka before 3.8 names no type.
+            case "classic", "" -> {
+                var answer = links.await(links.ask(at, new DescribeGroupsRequest(names, false)));
+                yield ((DescribeGroupsResponse) answer).groups().stream()
+                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupDescription::of);
+            }
+            case "consumer" -> {
+                var answer = links.await(links.ask(at, new ConsumerGroupDescribeRequest(names, false)));
+                yield ((ConsumerGroupDescribeResponse) answer).groups().stream()
+                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupDescription::of);
+            }
+            case "streams" -> names.stream().flatMap(name -> {
+                try {
+                    return Stream.of(GroupDescription.of(streams().describe(name)));
+                } catch (Refused _) {
+                    return Stream.empty();
+                }
+            });
+            default -> Stream.empty();
+        };
     }
 
     /// Finds the broker that coordinates a group.

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.AlterShareGroupOffsetsResponse;
@@ -25,6 +26,7 @@ import moldau.wire.message.ShareGroupDescribeResponse;
 /// Administers share groups (KIP-932). Every method blocks, as in [Admin]. Use [Groups] to list and delete them.
 public final class ShareGroups {
     private final Groups groups;
+    private final Links links;
 
     /// A group's progress in one partition. A value that is unknown is -1.
     ///
@@ -38,8 +40,9 @@ public final class ShareGroups {
         }
     }
 
-    ShareGroups(Groups groups) {
+    ShareGroups(Groups groups, Links links) {
         this.groups = groups;
+        this.links = links;
     }
 
     /// Describes a share group.
@@ -109,6 +112,43 @@ public final class ShareGroups {
             }
         }
         return all;
+    }
+
+    /// Asks the partitions' leaders how many of a group's jobs are due. A partition is left out, or has -1 due jobs,
+    /// if the group has no delays or the leader does not count, as those of Apache Kafka do not.
+    public Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> dueJobs(
+            String group, Collection<TopicPartition> wanted) {
+        var rows = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
+        var asked = byLeader(new TreeSet<>(wanted)).entrySet().stream().map(each -> {
+            var topics =
+                    byTopic(each.getValue(), TopicPartition::partition, DescribeShareGroupOffsetsRequest.Topic::new);
+            return links.ask(links.broker(each.getKey()), new DescribeShareGroupOffsetsRequest(
+                    List.of(new DescribeShareGroupOffsetsRequest.Group(group, topics).withCountDue(true))));
+        }).toList();
+        for (var each : asked) {
+            var answer = (DescribeShareGroupOffsetsResponse) links.await(each);
+            var found = Groups.only(group, answer.groups(), DescribeShareGroupOffsetsResponse.Group::groupId);
+            for (var topic : found.topics()) {
+                for (var row : topic.partitions()) {
+                    rows.put(new TopicPartition(topic.topicName(), row.partitionIndex()), row);
+                }
+            }
+        }
+        return rows;
+    }
+
+    private Map<Integer, List<TopicPartition>> byLeader(SortedSet<TopicPartition> wanted) {
+        var byLeader = new TreeMap<Integer, List<TopicPartition>>();
+        List<String> topics = wanted.stream().map(TopicPartition::topic).distinct().toList();
+        for (var topic : links.metadata(topics, false).topics()) {
+            for (var each : topic.partitions()) {
+                var partition = new TopicPartition(topic.name(), each.partitionIndex());
+                if (!wanted.contains(partition)) continue;
+                if (each.leaderId() < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, partition.toString(), null);
+                byLeader.computeIfAbsent(each.leaderId(), _ -> new ArrayList<>()).add(partition);
+            }
+        }
+        return byLeader;
     }
 
     /// Returns a group's start offsets in the form of committed offsets.

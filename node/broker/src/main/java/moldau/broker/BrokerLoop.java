@@ -65,6 +65,7 @@ import moldau.broker.replica.Proposals;
 import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
+import moldau.broker.share.QueueLags;
 import moldau.broker.share.QueueRetention;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareLoop;
@@ -247,9 +248,10 @@ final class BrokerLoop {
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
         var retention = new QueueRetention(shard, shareConfigs, states);
         shard.holds(retention);
-        List.of(coordinators, partitions, states, deadLetters, retention).forEach(components::add);
-        return new ShareLoop(
-                partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), common.shareSessions());
+        var lags = new QueueLags(shard, shareConfigs, states, common.queueRoom());
+        List.of(coordinators, partitions, states, deadLetters, retention, lags).forEach(components::add);
+        return new ShareLoop(partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), lags,
+                common.shareSessions());
     }
 
     Brokers brokers(Needs needs, String purpose) {

@@ -31,7 +31,7 @@ final class GroupLagMetrics {
 
     private static final Metric OFFSET = group("current_offset", "The group's committed offset in the partition");
     private static final Metric LAG = group("lag",
-            "Consumer lag: records in the partition after the group's committed offset");
+            "Consumer lag: records in the partition that wait for the group, without jobs that are not due");
     private static final Metric OFFSET_SUM = group("current_offset_sum",
             "Sum of the group's committed offsets in the topic");
     private static final Metric LAG_SUM = group("lag_sum",
@@ -95,9 +95,9 @@ final class GroupLagMetrics {
             for (GroupLag.Row each : lags.rows()) {
                 String[] tags = {"consumergroup", each.group(), "topic", each.partition().topic(),
                         "partition", Integer.toString(each.partition().partition())};
-                to.value(OFFSET, each.offset(), tags);
+                if (each.offset() >= 0) to.value(OFFSET, each.offset(), tags);
                 to.value(LAG, each.records(), tags);
-                to.value(OFFSET_SUM, each.offset(), Arrays.copyOf(tags, 4));
+                if (each.offset() >= 0) to.value(OFFSET_SUM, each.offset(), Arrays.copyOf(tags, 4));
                 to.value(LAG_SUM, each.records(), Arrays.copyOf(tags, 4));
                 if (each.behindMs() >= 0) to.value(SECONDS, each.behindMs() / 1e3, tags);
                 if (each.leftMs() >= 0) to.value(LEFT, each.leftMs() / 1e3, tags);

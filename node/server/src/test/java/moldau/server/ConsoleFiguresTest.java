@@ -1,5 +1,6 @@
 package moldau.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import moldau.client.Producer;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
+import moldau.wire.batch.Header;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,6 +49,9 @@ class ConsoleFiguresTest {
 
             console.await("/api/groups/workers", "\"queue\":{\"unfinished\":1,\"redeliveries\":1,\"deliveryLimit\":5",
                     "\"deadLetterTopic\":\"dlq.jobs\",\"deadLetters\":1");
+            console.await("/api/topics/dlq.jobs/records", "mail", "t-1");
+            admin.deleteTopic("dlq.jobs");
+            console.await("/api/groups/workers", "dlq.jobs does not exist");
             console.await("/api/groups", "\"name\":\"workers\",\"kind\":\"share\",\"state\":\"Empty\"");
             console.await("/metrics", "share_group_count{state=\"Empty\"} 1", "num_partitions{state=\"active\"} 1");
 
@@ -64,15 +69,16 @@ class ConsoleFiguresTest {
         admin.alterConfigs(Admin.GROUP, "workers", List.of(
                 new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest"),
                 new Admin.ConfigOp("errors.deadletterqueue.topic.name", Admin.ConfigOp.SET, "dlq.jobs")));
+        var job = new Event("jobs", 0, Event.NOW, null, "mail".getBytes(UTF_8), List.of(Header.of("trace", "t-1")));
         var outcomes = List.of(AcknowledgeType.ACCEPT, AcknowledgeType.REJECT, AcknowledgeType.RELEASE);
-        for (int i = 0; i < outcomes.size(); i++) producer.send(Event.of("jobs", null, new byte[1])).join();
+        for (int i = 0; i < outcomes.size(); i++) producer.send(job).join();
         try (var worker = new KafkaShareConsumer<>(Map.<String, Object>of("group.id", "workers",
                 "bootstrap.servers", server.bootstrapServers(), "share.acknowledgement.mode", "explicit"),
                 new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             worker.subscribe(List.of("jobs"));
             for (int done = 0; done < outcomes.size(); worker.commitSync()) {
-                for (var job : worker.poll(Duration.ofMillis(100))) {
-                    worker.acknowledge(job, outcomes.get((int) job.offset()));
+                for (var each : worker.poll(Duration.ofMillis(100))) {
+                    worker.acknowledge(each, outcomes.get((int) each.offset()));
                     done++;
                 }
             }

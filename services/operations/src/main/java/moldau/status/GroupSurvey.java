@@ -4,10 +4,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.Function;
 import moldau.client.Admin;
 import moldau.client.Consumer;
@@ -43,73 +41,52 @@ public final class GroupSurvey {
 
     private record Ends(long atMs, Map<TopicPartition, Long> all) {}
 
-    private final WrittenAt writtenAt;
-    private final Retention retention = new Retention();
+    private final LagTimes times;
     /// The oldest first.
     private final ArrayDeque<Ends> trail = new ArrayDeque<>();
-    private Map<String, Groups.Progress> before = Map.of();
+    private Map<String, GroupPosition> before = Map.of();
 
     /// @param consumers gives a new one each time, with these settings changed
     public GroupSurvey(Function<Map<String, String>, Consumer> consumers) {
-        this.writtenAt = new WrittenAt(() -> consumers.apply(LITTLE));
+        this.times = new LagTimes(new WrittenAt(() -> consumers.apply(LITTLE)), new Retention());
     }
 
     /// Blocks while the brokers are asked.
     ///
     /// @param brokers that are up
     public Fares look(Admin admin, List<Integer> brokers) {
-        var groups = new HashMap<String, Groups.Progress>();
+        var groups = new HashMap<String, GroupPosition>();
         boolean isWhole = true;
         for (int broker : brokers) {
             try {
-                for (Groups.Progress each : admin.groups().progressAt(broker)) groups.put(each.group().groupId(), each);
+                for (GroupPosition each : GroupPosition.allAt(admin, broker)) groups.put(each.name(), each);
             } catch (Unreachable _) {
                 isWhole = false;
             }
         }
-        Map<TopicPartition, Long> ends = GroupLag.ends(admin, groups.values());
+        Map<TopicPartition, Long> ends = LagCount.ends(admin, groups.values());
         var now = new Ends(System.currentTimeMillis(), ends);
         long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
         if (sinceMs < 0 || sinceMs > PAUSE_MS) trail.clear();
         // When many groups lag at once, one look cannot read a record for all, and none may always be the last.
         var shuffled = new ArrayList<>(groups.values());
         Collections.shuffle(shuffled);
-        var places = new LinkedHashMap<TopicPartition, TreeSet<Long>>();
-        for (Groups.Progress group : shuffled) {
-            group.committed().forEach((each, at) -> {
-                if (at.offset() < ends.getOrDefault(each, UNKNOWN) && isOlderThanTrail(each, at.offset())) {
-                    places.computeIfAbsent(each, _ -> new TreeSet<>()).add(at.offset());
-                }
-            });
-        }
-        writtenAt.learn(places, ends);
-        retention.learn(admin, places.keySet(), brokers);
+        Map<String, List<PartitionLag>> lags = LagCount.of(admin, shuffled, ends);
+        times.learn(admin, lags.values().stream().flatMap(List::stream)
+                .filter(each -> isOlderThanTrail(each.partition(), each.next())), brokers);
         var fares = new ArrayList<Fare>();
-        for (Groups.Progress each : groups.values()) fares.add(fare(each, now));
+        for (GroupPosition each : groups.values()) fares.add(fare(each, lags.get(each.name()), now));
         before = groups;
         trail.add(now);
         if (trail.size() > LOOKS_MAX) trail.remove();
         return new Fares(fares, isWhole);
     }
 
-    private Fare fare(Groups.Progress group, Ends now) {
-        long lag = 0;
-        long behindMs = 0;
-        long leftMs = Retention.NEVER;
-        boolean hasUnknownAge = false;
-        for (var each : group.committed().entrySet()) {
-            long offset = each.getValue().offset();
-            long end = now.all.getOrDefault(each.getKey(), UNKNOWN);
-            long ageMs = end < 0 ? UNKNOWN : offset >= end ? 0 : ageMs(each.getKey(), offset, now);
-            lag = lag < 0 || end < 0 ? UNKNOWN : lag + Math.max(0, end - offset);
-            hasUnknownAge |= ageMs < 0;
-            behindMs = Math.max(behindMs, ageMs);
-            long left = retention.leftMs(each.getKey(), offset, end, ageMs);
-            if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
-        }
-        if (lag < 0 || hasUnknownAge && behindMs <= GroupView.LATE_MS) behindMs = UNKNOWN;
-        return new Fare(group.group().groupId(), !group.group().groupState().equals("Empty"), lag,
-                readPerSecond(group, now), behindMs, leftMs);
+    private Fare fare(GroupPosition group, List<PartitionLag> lags, Ends now) {
+        LagTotal total = LagTotal.of(lags.stream()
+                .map(each -> each.timed(lag -> writtenMs(lag, now), times.retention(), now.atMs)).toList());
+        return new Fare(group.name(), !GroupPosition.isEmpty(group.group()), total.records(), readPerSecond(group, now),
+                total.hasUnknownLag() ? UNKNOWN : total.behindMs(), total.leftMs());
     }
 
     private boolean isOlderThanTrail(TopicPartition partition, long offset) {
@@ -117,8 +94,9 @@ public final class GroupSurvey {
         return false;
     }
 
-    /// @param offset of a record that is there
-    private long ageMs(TopicPartition partition, long offset, Ends now) {
+    private long writtenMs(PartitionLag lag, Ends now) {
+        TopicPartition partition = lag.partition();
+        long offset = lag.next();
         Ends later = now;
         for (Ends each : trail.reversed()) {
             Long was = each.all.get(partition);
@@ -126,21 +104,20 @@ public final class GroupSurvey {
             if (offset >= was) {
                 // What came between two looks is taken to have come evenly.
                 double part = (offset - was + 0.5) / (later.all.get(partition) - was);
-                return now.atMs - each.atMs - (long) (part * (later.atMs - each.atMs));
+                return each.atMs + (long) (part * (later.atMs - each.atMs));
             }
             later = each;
         }
-        long writtenMs = writtenAt.of(partition, offset);
-        return writtenMs < 0 ? UNKNOWN : Math.max(0, now.atMs - writtenMs);
+        return times.writtenMs(lag);
     }
 
-    private double readPerSecond(Groups.Progress group, Ends now) {
-        Groups.Progress was = before.get(group.group().groupId());
+    private double readPerSecond(GroupPosition group, Ends now) {
+        GroupPosition was = before.get(group.group().groupId());
         long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
         if (was == null || sinceMs == 0) return UNKNOWN;
         long read = 0;
-        for (var each : group.committed().entrySet()) {
-            Groups.Committed earlier = was.committed().get(each.getKey());
+        for (var each : group.offsets().entrySet()) {
+            Groups.Committed earlier = was.offsets().get(each.getKey());
             if (earlier != null) read += Math.max(0, each.getValue().offset() - earlier.offset());
         }
         return read * 1e3 / sinceMs;

@@ -7,10 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -28,8 +26,6 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
     private static final int RISING_MOMENTS = 3;
     private static final int URGENT = 5;
-    /// Below this lag, a group would look well although the partitions that cannot be measured may be far behind.
-    static final long LATE_MS = 60_000;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     /// The protocol types of groups that read records, as Connect's workers do not. Without members it may be empty.
     private static final List<String> READING_PROTOCOLS = List.of("", "consumer", "share", "streams");
@@ -81,14 +77,14 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         var known = new HashMap<String, Row>();
         if (before != null) for (Row each : before.groups) known.put(each.name, each);
         long now = System.currentTimeMillis();
-        var groups = new TreeMap<String, Groups.Progress>();
+        var groups = new TreeMap<String, GroupPosition>();
         List<Integer> brokers = outage.responding(topics.brokers());
         MetadataResponse.Topic offsets = topics.topic(OFFSETS_TOPIC);
         boolean isPartial = offsets == null ? !outage.silent().isEmpty()
                 : TopicView.led(List.of(offsets), outage).size() < offsets.partitions().size();
         for (int broker : brokers) {
             try {
-                for (Groups.Progress each : admin.groups().progressAt(broker)) groups.put(each.group().groupId(), each);
+                for (GroupPosition each : GroupPosition.allAt(admin, broker)) groups.put(each.name(), each);
             } catch (Unreachable e) {
                 if (e.isInterruption()) throw e;
                 isPartial = true;
@@ -98,31 +94,24 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             }
         }
         boolean isWhole = before != null || groups.size() <= MANY;
-        Map<TopicPartition, Long> ends = topics.isWhole() ? topics.ends() : GroupLag.ends(admin, groups.values());
-        var oldest = new HashMap<TopicPartition, TreeSet<Long>>();
-        for (Groups.Progress each : groups.values()) {
-            each.committed().forEach((at, offset) -> {
-                if (ends.getOrDefault(at, -1L) > offset.offset()) {
-                    oldest.computeIfAbsent(at, _ -> new TreeSet<>()).add(offset.offset());
-                }
-            });
-        }
-        if (isWhole) {
-            writtenAt.learn(oldest, ends);
-            retention.learn(admin, oldest.keySet(), brokers);
-        }
+        Map<TopicPartition, Long> ends = topics.isWhole() ? topics.ends() : LagCount.ends(admin, groups.values());
+        Map<String, List<PartitionLag>> lags = LagCount.of(admin, groups.values(), ends);
+        var times = new LagTimes(writtenAt, retention);
+        if (isWhole) times.learn(admin, lags.values().stream().flatMap(List::stream), brokers);
         var rows = new ArrayList<Row>();
         int passed = before == null ? Moments.COUNT : AXIS.between(before.atMs, now);
-        groups.forEach((name, each) -> rows.add(
-                row(each, ends, new Knowledge(writtenAt, retention), now, movedOn(known.get(name), passed))));
+        groups.forEach((name, each) -> {
+            // A classic group's assignment also names topics that the caller may not describe.
+            List<PartitionLag> visible = lags.get(name).stream()
+                    .filter(lag -> lag.offset() >= 0 || topics.topic(lag.partition().topic()) != null).toList();
+            rows.add(row(each.group(), times.added(visible, now), writtenAt, movedOn(known.get(name), passed)));
+        });
         for (Row each : known.values()) {
             if (isPartial && !groups.containsKey(each.name)) rows.add(each.unknown(passed));
         }
         rows.sort(Comparator.comparingLong(Row::behindMs).reversed().thenComparing(Row::name));
         return new GroupView(now, rows, isWhole, isPartial);
     }
-
-    record Knowledge(WrittenAt writtenAt, Retention retention) {}
 
     /// @param before null for a group that is new
     private static long[] movedOn(Row before, int moments) {
@@ -132,36 +121,17 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         return trend;
     }
 
-    static Row row(
-            Groups.Progress progress, Map<TopicPartition, Long> ends, Knowledge knowledge, long now, long[] trend) {
-        ListGroupsResponse.Group group = progress.group();
-        long leftMs = Retention.NEVER;
-        long records = 0;
-        long behindMs = 0;
+    static Row row(ListGroupsResponse.Group group, List<PartitionLag> lags, WrittenAt writtenAt, long[] trend) {
+        LagTotal total = LagTotal.of(lags);
         // Brokers leave out the offsets of topics that the caller may not describe, so no offsets do not mean no lag.
-        boolean hasUnknownLag = progress.committed().isEmpty() && READING_PROTOCOLS.contains(group.protocolType());
-        boolean hasUnreadable = false;
-        boolean hasUnread = false;
-        var topics = new TreeSet<String>();
-        for (var each : progress.committed().entrySet()) {
-            topics.add(each.getKey().topic());
-            long end = ends.getOrDefault(each.getKey(), -1L);
-            hasUnknownLag |= end < 0;
-            if (end <= each.getValue().offset()) continue;
-            records += end - each.getValue().offset();
-            long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
-            hasUnread |= written != WrittenAt.NOT_YET;
-            hasUnreadable |= written < 0 && knowledge.writtenAt.isUnreadable(each.getKey());
-            if (written < 0) continue;
-            long age = Math.max(0, now - written);
-            behindMs = Math.max(behindMs, age);
-            long left = knowledge.retention.leftMs(each.getKey(), each.getValue().offset(), end, age);
-            if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
-        }
-        boolean isMisleading = (hasUnknownLag || hasUnreadable) && behindMs <= LATE_MS;
-        if (isMisleading || hasUnread && behindMs == 0) behindMs = Moments.UNKNOWN;
+        boolean isHidden = lags.isEmpty() && READING_PROTOCOLS.contains(group.protocolType());
+        // Busy groups can have more records to look up than one view reads. The ones that were read then stand for all.
+        boolean isSample = total.knownBehindMs() > 0 && lags.stream().filter(each -> each.behindMs() < 0)
+                .allMatch(each -> each.needsRecordTime() && !writtenAt.isUnreadable(each.partition()));
+        long behindMs = isHidden ? Moments.UNKNOWN : isSample ? total.knownBehindMs() : total.behindMs();
         trend[Moments.COUNT - 1] = behindMs;
-        return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
-                hasUnknownLag ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
+        return new Row(group.groupId(), group.groupType(), group.groupState(),
+                lags.stream().map(each -> each.partition().topic()).distinct().toList(),
+                isHidden ? Moments.UNKNOWN : total.records(), behindMs, total.leftMs(), trend);
     }
 }

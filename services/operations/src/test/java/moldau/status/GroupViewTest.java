@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -29,8 +30,8 @@ class GroupViewTest {
         var committed = new TreeMap<TopicPartition, Groups.Committed>();
         for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Groups.Committed(0, -1, ""));
         var group = ListGroupsResponse.Group.DEFAULT.withGroupId("g").withProtocolType(protocolType);
-        GroupView.Row row = GroupView.row(new Groups.Progress(group, committed), ends,
-                new GroupView.Knowledge(new WrittenAt(null), new Retention()), 0, new long[Moments.COUNT]);
+        List<PartitionLag> lags = LagCount.byOffsets(new GroupPosition(group, committed, Set.of(), 0), Map.of(), ends);
+        GroupView.Row row = GroupView.row(group, lags, new WrittenAt(null), new long[Moments.COUNT]);
         return List.of(row.records(), row.behindMs());
     }
 

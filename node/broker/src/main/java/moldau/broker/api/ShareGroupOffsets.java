@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.GroupCoordinators;
+import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.share.QueueLags;
 import moldau.broker.share.ShareLoop;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
@@ -57,6 +61,10 @@ final class ShareGroupOffsets {
                 refuse.accept(new Leave(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
                 continue;
             }
+            if (asked.countDue() && asked.topics() != null) {
+                countDue(request, asked, slot::put);
+                continue;
+            }
             routing.<ShareErrands<Leave>>ask(request, asked.groupId(),
                     (coordinator, _, _) -> coordinator.shareOffsets().describe(asked.groupId()),
                     it -> {
@@ -68,35 +76,69 @@ final class ShareGroupOffsets {
         gather.allAsked();
     }
 
+    /// Only a partition's leader can read when its jobs are due.
+    private void countDue(Request request, DescribeShareGroupOffsetsRequest.Group asked,
+            Consumer<DescribeShareGroupOffsetsResponse.Group> answer) {
+        gather(request, asked.groupId(), named(asked), answer, (key, row) -> {
+            Consumer<QueueLags.Answer> counted = it -> row.accept(dueRow(key, it));
+            TopicImage topic = image(request).topic(key.topicId());
+            if (topic == null || topic.partition(key.partition()) == null) {
+                counted.accept(new QueueLags.Answer(Errors.UNKNOWN_TOPIC_OR_PARTITION, null));
+                return;
+            }
+            Shard shard = shards.of(key.topicId(), key.partition());
+            shard.run(request.task(() -> loops[shard.loop().index()].lags().count(key, counted)),
+                    () -> counted.accept(new QueueLags.Answer(Errors.REQUEST_TIMED_OUT, null)));
+        });
+    }
+
+    private static DescribeShareGroupOffsetsResponse.Partition dueRow(SharePartitionKey key, QueueLags.Answer it) {
+        var row = row(key, StateAnswer.DONE, ShareProgress.UNKNOWN).withErrorCode(it.error());
+        return it.count() == null ? row : row.withDueJobs(it.count().due()).withWaitingJobs(it.count().waiting())
+                .withOldestDueMs(it.count().oldestDueMs());
+    }
+
     /// @param known of all partitions that the group has begun with
     private void describe(
             Request request, DescribeShareGroupOffsetsRequest.Group asked, List<StateQuestion> known,
             Consumer<DescribeShareGroupOffsetsResponse.Group> answer) {
         ClusterImage image = image(request);
         var begun = new HashSet<SharePartitionKey>();
-        var wanted = new LinkedHashMap<String, List<Integer>>();
+        Map<String, List<Integer>> wanted = named(asked);
         for (StateQuestion each : known) {
             begun.add(each.key());
             TopicImage topic = image.topic(each.key().topicId());
             if (asked.topics() != null || topic == null) continue;
             wanted.computeIfAbsent(topic.name(), _ -> new ArrayList<>()).add(each.key().partition());
         }
+        gather(request, asked.groupId(), wanted, answer, (key, row) -> {
+            if (begun.contains(key)) summarize(request, key, asked.includeState(), row);
+            else row.accept(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
+        });
+    }
+
+    private static Map<String, List<Integer>> named(DescribeShareGroupOffsetsRequest.Group asked) {
+        var wanted = new LinkedHashMap<String, List<Integer>>();
         if (asked.topics() != null) {
             for (var each : asked.topics()) wanted.computeIfAbsent(each.topicName(),
                     _ -> new ArrayList<>()).addAll(each.partitions());
         }
+        return wanted;
+    }
+
+    /// @param find gives the row of one partition, on any loop
+    private void gather(Request request, String group, Map<String, List<Integer>> wanted,
+            Consumer<DescribeShareGroupOffsetsResponse.Group> answer,
+            BiConsumer<SharePartitionKey, Consumer<DescribeShareGroupOffsetsResponse.Partition>> find) {
+        ClusterImage image = image(request);
         var topics = new Gather<DescribeShareGroupOffsetsResponse.Topic>(request, all -> answer.accept(
-                new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.copyOf(all), Errors.NONE, null)));
+                new DescribeShareGroupOffsetsResponse.Group(group, List.copyOf(all), Errors.NONE, null)));
         wanted.forEach((name, indexes) -> {
             Uuid id = id(image, name);
             var slot = topics.slot();
             var rows = new Gather<DescribeShareGroupOffsetsResponse.Partition>(request,
                     all -> slot.put(new DescribeShareGroupOffsetsResponse.Topic(name, id, List.copyOf(all))));
-            for (int index : indexes) {
-                var key = new SharePartitionKey(asked.groupId(), id, index);
-                if (begun.contains(key)) summarize(request, key, asked.includeState(), rows.slot()::put);
-                else rows.slot().put(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
-            }
+            for (int index : indexes) find.accept(new SharePartitionKey(group, id, index), rows.slot()::put);
             rows.allAsked();
         });
         topics.allAsked();

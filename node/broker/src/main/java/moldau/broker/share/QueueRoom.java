@@ -32,6 +32,7 @@ public final class QueueRoom {
             "Bytes that share groups have read from logs, including waiting records that were read again");
 
     private final QueueMemory memory;
+    private final QueueMemory lagMemory;
     private final LongAdder readBytes = new LongAdder();
     private final Map<SharePartitionKey, Shortage> shortages = new ConcurrentHashMap<>();
     private final AtomicLongArray reached = new AtomicLongArray(QueueLimit.values().length);
@@ -56,10 +57,16 @@ public final class QueueRoom {
     /// @param defaultBytes the memory for queues unless a setting gives it
     public QueueRoom(Settings settings, long defaultBytes) {
         this.memory = new QueueMemory(settings.find(ShareGroupSettings.MOLDAU_SHARE_MEMORY_BYTES).orElse(defaultBytes));
+        this.lagMemory = new QueueMemory(memory.limitBytes() / 2);
     }
 
     public QueueMemory memory() {
         return memory;
+    }
+
+    /// [QueueLags] uses up to half of this. It is kept apart, so that watching a queue never slows its deliveries.
+    QueueMemory lagMemory() {
+        return lagMemory;
     }
 
     void countRead(long bytes) {

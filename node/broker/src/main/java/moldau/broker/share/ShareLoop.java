@@ -8,7 +8,7 @@ import moldau.broker.coordinator.ShareCoordinators;
 /// the broker's.
 public record ShareLoop(
         SharePartitions partitions, ShareCoordinators coordinators, ShareStates states, LogEnds ends,
-        ShareSessions sessions) {
+        QueueLags lags, ShareSessions sessions) {
     /// Runs `task` on `loop`: now if we are there.
     static void on(Loop loop, Task task) {
         if (loop.isCurrent()) task.run();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.client.Admin;
@@ -21,10 +22,16 @@ import moldau.http.CallerClients;
 import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.status.GroupPosition;
 import moldau.status.GroupView;
+import moldau.status.LagCount;
+import moldau.status.LagTimes;
+import moldau.status.LagTotal;
 import moldau.status.LeaderOffsets;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
+import moldau.status.PartitionLag;
+import moldau.status.Retention;
 import moldau.status.TopicView;
 import moldau.status.WrittenAt;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -34,12 +41,12 @@ import tools.jackson.core.JsonGenerator;
 final class GroupApi {
     private final CallerClients cluster;
     private final Views views;
-    private final WrittenAt writtenAt;
+    private final LagTimes times;
 
     GroupApi(CallerClients cluster, Views views) {
         this.cluster = cluster;
         this.views = views;
-        this.writtenAt = new WrittenAt(cluster::recordTimes);
+        this.times = new LagTimes(new WrittenAt(cluster::recordTimes), new Retention());
     }
 
     void answerOn(Routes routes) {
@@ -109,24 +116,12 @@ final class GroupApi {
             all.addAll(member.assigned());
         }
         Map<TopicPartition, Long> ends = ends(all, topics);
-        var places = new HashMap<TopicPartition, TreeSet<Long>>();
-        committed.forEach((each, at) -> {
-            if (at.offset() < ends.getOrDefault(each, -1L)) {
-                places.put(each, new TreeSet<>(List.of(at.offset())));
-            }
-        });
-        Map<TopicPartition, Long> times = Objects.requireNonNullElse(views.unlessOutage(() -> {
-            writtenAt.learn(places, ends);
-            var found = new HashMap<TopicPartition, Long>();
-            places.forEach((each, offsets) -> found.put(each, writtenAt.of(each, offsets.first())));
-            return found;
-        }), Map.of());
-        long now = System.currentTimeMillis();
+        Map<TopicPartition, PartitionLag> lags = lags(described, ends);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
             json.writeStringProperty("state", group.state());
-            if (described.queue != null) described.queue.write(json);
+            if (described.queue != null) described.queue.write(json, LagTotal.of(lags.values()).notDue());
             json.writeArrayPropertyStart("members");
             for (GroupDescription.Member each : group.members()) {
                 json.writeStartObject();
@@ -141,21 +136,34 @@ final class GroupApi {
             for (TopicPartition each : all) {
                 Groups.Committed at = committed.get(each);
                 long end = ends.getOrDefault(each, -1L);
-                long written = times.getOrDefault(each, -1L);
+                PartitionLag lag = lags.getOrDefault(each, PartitionLag.unknown(each, -1, end));
                 json.writeStartObject();
                 json.writeStringProperty("topic", each.topic());
                 json.writeNumberProperty("partition", each.partition());
                 if (at != null) json.writeStringProperty("at", Long.toString(at.offset()));
                 json.writeStringProperty("end", Long.toString(end));
-                json.writeNumberProperty("records", at == null || end < 0 ? -1 : Math.max(0, end - at.offset()));
-                json.writeNumberProperty("behindMs", at == null || end < 0 ? -1
-                        : end <= at.offset() ? 0 : written < 0 ? -1 : Math.max(0, now - written));
+                json.writeNumberProperty("records", lag.records());
+                json.writeNumberProperty("behindMs", lag.behindMs());
                 json.writeStringProperty("member", owners.get(each));
                 json.writeEndObject();
             }
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    private Map<TopicPartition, PartitionLag> lags(Described it, Map<TopicPartition, Long> ends) {
+        GroupPosition position = it.queue == null
+                ? GroupPosition.of(it.group, it.committed) : GroupPosition.ofQueue(it.group.group(), it.committed);
+        List<PartitionLag> counted = views.unlessOutage(() -> LagCount.of(cluster.admin(), position, ends));
+        if (counted == null) return Map.of();
+        List<PartitionLag> timed = views.unlessOutage(() -> {
+            // This page does not show the time left by size, for which each broker would be asked.
+            times.learn(cluster.admin(), counted.stream(), List.of());
+            return times.added(counted, System.currentTimeMillis());
+        });
+        return Objects.requireNonNullElse(timed, counted).stream()
+                .collect(Collectors.toMap(PartitionLag::partition, each -> each));
     }
 
     /// The ends are asked for after the committed offsets, because older ones would understate the lag.

@@ -7,6 +7,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.status.DeadLetterSetup;
 import moldau.status.LeaderOffsets;
 import moldau.wire.Errors;
 import tools.jackson.core.JsonGenerator;
@@ -16,8 +17,9 @@ import tools.jackson.core.JsonGenerator;
 ///
 /// @param deadLetterTopic empty if the group has none, and null if the caller may not read the group's settings
 /// @param deadLetters the records that the dead-letter topic holds, from all groups that write to it
+/// @param flaw why failed jobs would be discarded; null if they would not
 record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long deliveryLimit, long lockMs,
-        String deadLetterTopic, long deadLetters) {
+        String deadLetterTopic, long deadLetters, String flaw) {
     private static final String LIMIT = "share.delivery.count.limit";
     private static final String LOCK = "share.record.lock.duration.ms";
     private static final String TOPIC = "errors.deadletterqueue.topic.name";
@@ -32,7 +34,8 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
         }
         String topic = settings.get(TOPIC);
         return new QueueFacts(admin.groups().shares().offsets(group, null), number(settings.get(LIMIT)),
-                number(settings.get(LOCK)), topic, topic == null || topic.isEmpty() ? UNKNOWN : records(admin, topic));
+                number(settings.get(LOCK)), topic, topic == null || topic.isEmpty() ? UNKNOWN : records(admin, topic),
+                DeadLetterSetup.flaw(admin, group));
     }
 
     private static long number(String text) {
@@ -52,7 +55,7 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
         }
     }
 
-    void write(JsonGenerator json) {
+    void write(JsonGenerator json, long notDue) {
         var begun = partitions.values().stream().filter(each -> each.start() >= 0).toList();
         json.writeObjectPropertyStart("queue");
         json.writeNumberProperty("unfinished", begun.stream().anyMatch(each -> each.lag() < 0) ? UNKNOWN
@@ -62,6 +65,8 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
         json.writeNumberProperty("lockMs", lockMs);
         json.writeStringProperty("deadLetterTopic", deadLetterTopic);
         json.writeNumberProperty("deadLetters", deadLetters);
+        json.writeNumberProperty("notDue", notDue);
+        json.writeStringProperty("flaw", flaw);
         json.writeEndObject();
     }
 }

@@ -142,6 +142,7 @@ function why(g) {
     return ['Unknown.', 'The consumer lag cannot be measured at the moment.'];
   if (g.records < 0 && !members) return ['No active members.', 'The lag of some partitions cannot be measured.'];
   if (g.records && !members) return ['No active members.', `The lag is ${fmt.recordCount(g.records)}.`];
+  if (!members && g.kind === 'share') return ['No active members.', 'No job is due.'];
   if (!members) return ['No active members.', 'The group has consumed all records.'];
   if (g.state !== 'Stable')
     return ['Rebalancing.', 'Members continue to read the partitions that they keep.'];
@@ -261,7 +262,7 @@ function members(all) {
 }
 
 /** What a share group has yet to finish, and what became of the records that it gave up. */
-function deliveries({ unfinished, redeliveries, deliveryLimit, lockMs, deadLetterTopic, deadLetters }) {
+function deliveries({ unfinished, notDue, redeliveries, deliveryLimit, lockMs, deadLetterTopic, deadLetters, flaw }) {
   const count = (n) => (n < 0 ? '–' : fmt.int(n));
   const line = (what, value) => h('div.lv', {}, h('span.cut', {}, what), h('span.v', {}, value));
   const topic = h('a.link', { href: `messages?topic=${encodeURIComponent(deadLetterTopic)}` }, deadLetterTopic);
@@ -273,12 +274,14 @@ function deliveries({ unfinished, redeliveries, deliveryLimit, lockMs, deadLette
       'div',
       {},
       line('Records that are waiting or being processed', count(unfinished)),
+      notDue > 0 && line('Of these, not due yet and therefore no lag', count(notDue)),
       redeliveries > 0 && line('Of these, released or timed out before', count(redeliveries)),
       line('Delivery attempts for each record, at most', count(deliveryLimit)),
       line('Time to acknowledge a delivery', behind(lockMs)),
       deadLetterTopic
         ? line(['Dead letters in ', topic], count(deadLetters))
         : line('Dead letters', deadLetterTopic === null ? '–' : 'discarded, because no topic is set'),
+      flaw && h('p.warn', {}, flaw),
     ),
   );
 }

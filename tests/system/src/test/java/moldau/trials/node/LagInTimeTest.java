@@ -75,7 +75,7 @@ class LagInTimeTest {
         lookUntil(_ -> fare("forgotten").behindMs() == 0);
         write(emptied.topic(), 1, 1);
         lookUntil(_ -> fare("forgotten").behindMs() >= HOUR_MS);
-        assertEquals(3, fare("forgotten").lag());
+        assertEquals(1, fare("forgotten").lag());
     }
 
     @Test

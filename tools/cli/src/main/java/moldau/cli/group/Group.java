@@ -54,7 +54,7 @@ public final class Group {
             }
             long lag = 0;
             for (GroupRow each : rows) lag += Math.max(0, each.lag());
-            String bound = rows.stream().anyMatch(each -> each.end() < 0) ? "at least " : "";
+            String bound = rows.stream().anyMatch(each -> each.lag() < 0) ? "at least " : "";
             terminal.out().println(name + ": " + group.state() + ", members " + group.members().size()
                     + ", lag " + bound + lag + (group.type() == GroupDescription.Type.CONSUMER
                             ? ", " + group.protocolType() + " group at epoch " + group.epoch()

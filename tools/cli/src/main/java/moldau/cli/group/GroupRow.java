@@ -13,6 +13,9 @@ import moldau.client.GroupDescription;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.status.GroupPosition;
+import moldau.status.LagCount;
+import moldau.status.PartitionLag;
 import moldau.wire.Errors;
 
 /// How far a group is in one partition, and who reads it.
@@ -20,13 +23,14 @@ import moldau.wire.Errors;
 /// @param current the committed offset, -1 if none
 /// @param epoch of the leader when the offset was committed, -1 if unknown
 /// @param end of the partition, -1 if it is gone or unknown
+/// @param lag the records that wait for the group, -1 if unknown
 /// @param member null if nobody
-public record GroupRow(TopicPartition partition, long current, int epoch, long end,
+public record GroupRow(TopicPartition partition, long current, int epoch, long end, long lag,
         GroupDescription.Member member) {
     private static final Groups.Committed NOTHING = new Groups.Committed(-1, -1, "");
 
-    /// Records still to come; -1 if it cannot be told.
-    public long lag() {
+    /// What Kafka's scripts print as the lag; -1 without a committed offset.
+    public long offsetsToEnd() {
         return current < 0 || end < 0 ? -1 : Math.max(0, end - current);
     }
 
@@ -64,10 +68,10 @@ public record GroupRow(TopicPartition partition, long current, int epoch, long e
         all.addAll(readers.keySet());
         Map<TopicPartition, Long> ends = ends(cluster, measured.apply(all));
         var rows = new ArrayList<GroupRow>();
-        for (TopicPartition each : all) {
-            Groups.Committed at = offsets.getOrDefault(each, NOTHING);
-            rows.add(new GroupRow(each, at.offset(), at.leaderEpoch(), ends.getOrDefault(each, -1L),
-                    readers.get(each)));
+        for (PartitionLag each : LagCount.of(cluster.admin(), GroupPosition.of(group, offsets), ends)) {
+            int epoch = offsets.getOrDefault(each.partition(), NOTHING).leaderEpoch();
+            rows.add(new GroupRow(
+                    each.partition(), each.offset(), epoch, each.end(), each.records(), readers.get(each.partition())));
         }
         return rows;
     }

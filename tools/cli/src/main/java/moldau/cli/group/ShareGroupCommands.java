@@ -1,13 +1,22 @@
 package moldau.cli.group;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.base.Printable;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.status.DeadLetterSetup;
+import moldau.status.GroupPosition;
+import moldau.status.LagCount;
+import moldau.status.LagTotal;
+import moldau.status.PartitionLag;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// What `moldau group describe` and `moldau group members` show of a share group.
@@ -17,27 +26,40 @@ final class ShareGroupCommands {
     static int describe(Terminal terminal, ClusterClients cluster, ShareGroupDescribeResponse.Group group,
             boolean isJson) {
         var table = new Table("TOPIC", "PARTITION", "START", "LAG", "MEMBERS");
-        var offsets = cluster.admin().groups().shares().offsets(group.groupId(), null);
-        offsets.forEach((each, standing) -> {
+        Map<TopicPartition, PartitionLag> lags = lags(cluster.admin(), group.groupId());
+        String flaw = DeadLetterSetup.flaw(cluster.admin(), group.groupId());
+        if (flaw != null) terminal.err().println("% " + Printable.escape(flaw));
+        lags.forEach((each, lag) -> {
             long members =
                     group.members().stream().filter(member -> ShareGroups.assigned(member).contains(each)).count();
-            table.row(each.topic(), each.partition(), Group.dash(standing.start()), Group.dash(standing.lag()),
-                    members);
+            table.row(each.topic(), each.partition(), Group.dash(lag.offset()), Group.dash(lag.records()), members);
             if (!isJson) return;
             terminal.out().println(new Json().begin().put("group", group.groupId()).put("type", "share")
                     .put("state", group.groupState()).put("epoch", group.groupEpoch())
                     .put("topic", each.topic()).put("partition", each.partition())
-                    .put("start", standing.start()).put("lag", standing.lag()).put("members", members).end());
+                    .put("start", lag.offset()).put("lag", lag.records()).put("members", members)
+                    .put("notDue", lag.notDue()).end());
         });
         if (isJson) return Exit.OK;
-        boolean isKnown = offsets.values().stream().allMatch(each -> each.lag() >= 0);
-        long lag = offsets.values().stream().mapToLong(each -> Math.max(0, each.lag())).sum();
+        LagTotal total = LagTotal.of(lags.values());
         terminal.out().println(group.groupId() + ": " + group.groupState() + ", members " + group.members().size()
-                + ", lag " + (isKnown ? lag : "at least " + lag) + ", share group at epoch " + group.groupEpoch());
-        if (offsets.isEmpty()) return Exit.OK;
+                + ", lag " + total.text() + ", share group at epoch " + group.groupEpoch()
+                + (total.notDue() > 0 ? ", " + total.notDue() + " not due" : ""));
+        if (lags.isEmpty()) return Exit.OK;
         terminal.out().println();
         table.print(terminal.out());
         return Exit.OK;
+    }
+
+    /// The lag is unknown in a partition that no worker has fetched from yet.
+    private static Map<TopicPartition, PartitionLag> lags(Admin admin, String group) {
+        ShareGroups shares = admin.groups().shares();
+        var lags = new TreeMap<TopicPartition, PartitionLag>();
+        shares.offsets(group, null).forEach((each, _) -> lags.put(each, PartitionLag.unknown(each, -1, -1)));
+        for (PartitionLag each : LagCount.of(admin, GroupPosition.ofQueue(group, shares.starts(group)))) {
+            lags.put(each.partition(), each);
+        }
+        return lags;
     }
 
     static int members(Terminal terminal, ShareGroupDescribeResponse.Group group, boolean isJson) {

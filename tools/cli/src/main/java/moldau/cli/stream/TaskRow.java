@@ -46,7 +46,7 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
             inputs.put(each.partition(), each);
         }
         for (var task : application.census().tasks().values()) {
-            for (TopicPartition each : task) inputs.putIfAbsent(each, new GroupRow(each, -1, -1, -1, null));
+            for (TopicPartition each : task) inputs.putIfAbsent(each, new GroupRow(each, -1, -1, -1, -1, null));
         }
         return inputs;
     }
@@ -54,7 +54,7 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
     /// Records still to come, in all.
     static long lag(Collection<GroupRow> inputs) {
         long lag = 0;
-        for (GroupRow each : inputs) lag += Math.max(0, each.current() < 0 ? each.end() : each.lag());
+        for (GroupRow each : inputs) lag += Math.max(0, each.lag());
         return lag;
     }
 }

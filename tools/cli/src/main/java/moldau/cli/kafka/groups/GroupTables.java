@@ -60,7 +60,7 @@ final class GroupTables {
         for (GroupRow each : rows) {
             GroupDescription.Member member = each.member();
             out.printf(format, name, each.partition().topic(), each.partition().partition(), dash(each.epoch()),
-                    dash(each.current()), dash(each.end()), dash(each.lag()),
+                    dash(each.current()), dash(each.end()), dash(each.offsetsToEnd()),
                     member == null ? "-" : member.id(), member == null ? "-" : member.host(),
                     member == null ? "-" : member.clientId());
         }

@@ -1,0 +1,76 @@
+package moldau.status;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.client.Admin;
+import moldau.client.GroupDescription;
+import moldau.client.Groups;
+import moldau.client.TopicPartition;
+import moldau.wire.message.ListGroupsResponse;
+
+/// Where a group stands, according to its coordinator.
+///
+/// @param offsets its committed offsets, or the start offsets of a share group
+/// @param assigned the partitions that its members read; empty for a share group
+/// @param members how many it has; -1 if that is unknown
+public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> offsets,
+        Set<TopicPartition> assigned, int members) {
+    private static final String SHARE = "share";
+
+    /// Returns all groups that one broker coordinates. Blocks.
+    static List<GroupPosition> allAt(Admin admin, int broker) {
+        List<Groups.Progress> all = admin.groups().progressAt(broker);
+        Map<String, GroupDescription> active = admin.groups().describeAt(broker,
+                all.stream().map(Groups.Progress::group).filter(each -> !isEmpty(each)).toList());
+        return all.stream().map(each -> {
+            GroupDescription described = active.get(each.group().groupId());
+            return described != null ? of(each.group(), each.committed(), described)
+                    : new GroupPosition(each.group(), each.committed(), Set.of(), isEmpty(each.group()) ? 0 : -1);
+        }).toList();
+    }
+
+    public static GroupPosition of(GroupDescription group, Map<TopicPartition, Groups.Committed> committed) {
+        return of(ListGroupsResponse.Group.DEFAULT.withGroupId(group.group()), committed, group);
+    }
+
+    public static GroupPosition ofQueue(String name, Map<TopicPartition, Groups.Committed> starts) {
+        return new GroupPosition(
+                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, Set.of(), -1);
+    }
+
+    private static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
+            GroupDescription described) {
+        var assigned = new HashSet<TopicPartition>();
+        // The assignments of other protocols, such as Connect's, are not partitions.
+        if (List.of("consumer", "streams").contains(described.protocolType())) {
+            for (GroupDescription.Member each : described.members()) assigned.addAll(each.assigned());
+        }
+        return new GroupPosition(group, committed, assigned, described.members().size());
+    }
+
+    static boolean isEmpty(ListGroupsResponse.Group group) {
+        return group.groupState().equals("Empty");
+    }
+
+    String name() {
+        return group.groupId();
+    }
+
+    boolean isQueue() {
+        return group.groupType().equalsIgnoreCase(SHARE);
+    }
+
+    /// Returns -1 if the group has no offset there.
+    long offset(TopicPartition partition) {
+        return offsets.containsKey(partition) ? offsets.get(partition).offset() : PartitionLag.UNKNOWN;
+    }
+
+    Set<TopicPartition> partitions() {
+        var all = new TreeSet<>(assigned);
+        all.addAll(offsets.keySet());
+        return all;
+    }
+}

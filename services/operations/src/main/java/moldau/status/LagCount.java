@@ -1,0 +1,109 @@
+package moldau.status;
+
+import static moldau.status.PartitionLag.UNKNOWN;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
+import moldau.wire.message.MetadataResponse;
+
+/// The one definition of lag for commands, console, metrics and warnings: the records that wait for a group.
+///
+/// - A consumer group lags from its committed offset, or from the log's start if that is later or nothing is committed.
+/// - A share group lags by its unfinished jobs, except those that are not due.
+///
+/// Every method blocks while brokers are asked.
+public final class LagCount {
+    private LagCount() {}
+
+    /// Returns the lag of one group in each of its partitions.
+    public static List<PartitionLag> of(Admin admin, GroupPosition group) {
+        return of(admin, group, ends(admin, List.of(group)));
+    }
+
+    /// @param ends of the partitions whose leaders respond
+    public static List<PartitionLag> of(Admin admin, GroupPosition group, Map<TopicPartition, Long> ends) {
+        return of(admin, List.of(group), ends).get(group.name());
+    }
+
+    /// Returns the lags by the groups' names, in the order of `groups`.
+    static Map<String, List<PartitionLag>> of(
+            Admin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> ends) {
+        var behind = new HashSet<TopicPartition>();
+        for (GroupPosition group : groups) behind.addAll(behind(group, ends));
+        Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, behind, Admin.EARLIEST);
+        var lags = new LinkedHashMap<String, List<PartitionLag>>();
+        for (GroupPosition group : groups) {
+            List<PartitionLag> ofLog = byOffsets(group, starts, ends);
+            lags.put(group.name(), group.isQueue() ? ofQueue(admin, group.name(), ofLog) : ofLog);
+        }
+        return lags;
+    }
+
+    private static List<TopicPartition> behind(GroupPosition group, Map<TopicPartition, Long> ends) {
+        return group.partitions().stream().filter(at -> group.offset(at) < ends.getOrDefault(at, UNKNOWN)).toList();
+    }
+
+    static List<PartitionLag> byOffsets(
+            GroupPosition group, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        return group.partitions().stream().map(each -> {
+            long offset = group.offset(each);
+            long next = Math.max(offset, starts.getOrDefault(each, UNKNOWN));
+            long end = ends.getOrDefault(each, UNKNOWN);
+            PartitionLag lag = new PartitionLag(each, offset, next, end, UNKNOWN, 0, UNKNOWN, UNKNOWN);
+            return next < 0 || end < 0 ? lag : counted(lag, Math.max(0, end - next), 0, UNKNOWN);
+        }).toList();
+    }
+
+    private static PartitionLag counted(PartitionLag lag, long records, long notDue, long behindMs) {
+        return new PartitionLag(lag.partition(), lag.offset(), lag.next(), lag.end(), records, notDue,
+                records == 0 ? 0 : behindMs, UNKNOWN);
+    }
+
+    private static List<PartitionLag> ofQueue(Admin admin, String group, List<PartitionLag> ofLog) {
+        var behind = ofLog.stream().filter(each -> each.records() > 0).map(PartitionLag::partition).toList();
+        if (behind.isEmpty()) return ofLog;
+        try {
+            var unfinished = admin.groups().shares().offsets(group, behind);
+            var due = admin.groups().shares().dueJobs(group, behind);
+            return ofLog.stream().map(each -> each.records() <= 0 ? each
+                    : ofQueue(each, unfinished.get(each.partition()), due.get(each.partition()))).toList();
+        } catch (Refused | Unreachable e) {
+            if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
+            return ofLog.stream().map(each -> each.records() <= 0 ? each : counted(each, UNKNOWN, 0, UNKNOWN)).toList();
+        }
+    }
+
+    private static PartitionLag ofQueue(
+            PartitionLag lag, ShareGroups.Standing unfinished, DescribeShareGroupOffsetsResponse.Partition due) {
+        boolean hasFailed = unfinished == null || due != null && due.errorCode() != Errors.NONE;
+        if (hasFailed) return counted(lag, UNKNOWN, 0, UNKNOWN);
+        if (due != null && due.dueJobs() >= 0) return counted(lag, due.dueJobs(), due.waitingJobs(), due.oldestDueMs());
+        return counted(lag, Math.min(lag.records(), unfinished.lag()), 0, UNKNOWN);
+    }
+
+    /// Returns the ends of all partitions that have a leader, in the topics that the groups read.
+    static Map<TopicPartition, Long> ends(Admin admin, Collection<GroupPosition> groups) {
+        var topics = new TreeSet<String>();
+        for (GroupPosition group : groups) for (TopicPartition each : group.partitions()) topics.add(each.topic());
+        if (topics.isEmpty()) return Map.of();
+        var led = new ArrayList<TopicPartition>();
+        for (MetadataResponse.Topic topic : admin.links().metadata(List.copyOf(topics), false).topics()) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                if (each.leaderId() >= 0) led.add(new TopicPartition(topic.name(), each.partitionIndex()));
+            }
+        }
+        return LeaderOffsets.of(admin, led, Admin.LATEST);
+    }
+}

@@ -1,0 +1,32 @@
+package moldau.status;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+
+/// Adds to lags in records their lag in time, and the time that retention leaves.
+public record LagTimes(WrittenAt writtenAt, Retention retention) {
+    /// Reads the records and the settings that [#added] needs for these lags. Blocks.
+    public void learn(Admin admin, Stream<PartitionLag> lags, List<Integer> brokers) {
+        var places = new LinkedHashMap<TopicPartition, TreeSet<Long>>();
+        var ends = new HashMap<TopicPartition, Long>();
+        lags.filter(each -> each.records() > 0).forEach(each -> {
+            ends.put(each.partition(), each.end());
+            if (each.needsRecordTime()) places.computeIfAbsent(each.partition(), _ -> new TreeSet<>()).add(each.next());
+        });
+        writtenAt.learn(places, ends);
+        retention.learn(admin, ends.keySet(), brokers);
+    }
+
+    public List<PartitionLag> added(List<PartitionLag> lags, long nowMs) {
+        return lags.stream().map(each -> each.timed(this::writtenMs, retention, nowMs)).toList();
+    }
+
+    long writtenMs(PartitionLag lag) {
+        return writtenAt.of(lag.partition(), lag.next());
+    }
+}

@@ -1,0 +1,37 @@
+package moldau.status;
+
+import java.util.function.ToLongFunction;
+import moldau.client.TopicPartition;
+
+/// How far a group is behind in one partition, as [LagCount] has found. A figure is -1 where it is unknown.
+///
+/// @param offset the committed offset, or a share group's start offset; -1 if there is none
+/// @param next the first offset that the group has still to read and that is not deleted
+/// @param records how many wait for the group
+/// @param notDue the unfinished jobs of a queue that wait for their time, and are no lag
+/// @param behindMs for how long the first record has waited; 0 if there is none
+/// @param leftMs how long until retention may delete that record; -1 also if it does not
+public record PartitionLag(TopicPartition partition, long offset, long next, long end, long records, long notDue,
+        long behindMs, long leftMs) {
+    public static final long UNKNOWN = -1;
+
+    public static PartitionLag unknown(TopicPartition partition, long offset, long end) {
+        return new PartitionLag(partition, offset, offset, end, UNKNOWN, 0, UNKNOWN, UNKNOWN);
+    }
+
+    /// Whether the time of the record at `next` would give the lag in time. In a queue, that job may not be due.
+    boolean needsRecordTime() {
+        return records > 0 && behindMs < 0 && notDue == 0;
+    }
+
+    /// Adds the lag in time.
+    ///
+    /// @param writtenMs gives the time of the record at `next`, or -1
+    PartitionLag timed(ToLongFunction<PartitionLag> writtenMs, Retention retention, long nowMs) {
+        long written = needsRecordTime() ? writtenMs.applyAsLong(this) : UNKNOWN;
+        long ageMs = written < 0 ? behindMs : Math.max(0, nowMs - written);
+        // Retention waits for jobs that are not due.
+        long left = notDue > 0 ? Retention.NEVER : retention.leftMs(partition, next, end, ageMs);
+        return new PartitionLag(partition, offset, next, end, records, notDue, ageMs, left);
+    }
+}
