@@ -14,6 +14,7 @@ public class PageViews {
         settings.put("default.key.serde", Serdes.StringSerde.class);
         settings.put("default.value.serde", Serdes.StringSerde.class);
         settings.put("commit.interval.ms", 500);
+        settings.put("default.dsl.store", "in_memory");
 
         var builder = new StreamsBuilder();
         builder.<String, String>stream("views")
