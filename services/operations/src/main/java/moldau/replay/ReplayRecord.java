@@ -35,13 +35,18 @@ record ReplayRecord(Received stored, DeadLetter letter, Received original) {
         return original == null && letter != null ? letter.ownHeaders() : content().headers();
     }
 
+    /// Streams writes an empty letter when it no longer has the bytes of the input.
     boolean mayLackParts() {
-        return letter != null && letter.mayLackParts() && original == null;
+        return letter != null && (letter.mayLackParts() || isEmpty()) && original == null;
     }
 
     /// Whether nothing is left of the record but its dead letter's headers.
     boolean isLost() {
-        return mayLackParts() && stored.key() == null && stored.value() == null;
+        return mayLackParts() && isEmpty();
+    }
+
+    private boolean isEmpty() {
+        return stored.key() == null && stored.value() == null;
     }
 
     /// A condition sees the dead letter as if it held a whole copy of its record.

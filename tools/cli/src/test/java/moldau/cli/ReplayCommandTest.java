@@ -88,7 +88,8 @@ class ReplayCommandTest extends CommandsOnNode {
         write(Stream.of("gone", "kept", "other").map(each ->
                 new Event("bare", 2, Event.NOW, bytes("k"), bytes(each), List.of(Header.of("trace", each))))
                 .toArray(Event[]::new));
-        write(letter(QUEUE, "bare", 0, null), letter(QUEUE, "bare", 1, null), letter(QUEUE, "bare", 2, "other"));
+        write(letter("__streams.errors.", "bare", 0, null));
+        write(letter(QUEUE, "bare", 1, null), letter(QUEUE, "bare", 2, "other"));
         ok("", "topic", "trim", "bare", "--before", "1", "--yes");
         replay(1, "dlq.bare", "--where", "kept");
         fails("has no copy", "replay", "dlq.bare", "--yes");
