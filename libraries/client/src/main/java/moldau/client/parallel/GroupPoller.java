@@ -104,6 +104,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
         ConsumerRecords<byte[], byte[]> records = consumer.poll(isIdle ? IDLE_POLL : BUSY_POLL);
         for (TopicPartition each : records.partitions()) pass(each, records.records(each), -1);
         passPositions();
+        handlers.tell(schedule -> records.nextOffsets().forEach(schedule::learnEpoch));
         handlers.startWhatMay();
     }
 

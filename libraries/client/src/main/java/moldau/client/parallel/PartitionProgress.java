@@ -1,7 +1,9 @@
 package moldau.client.parallel;
 
 import java.util.ArrayDeque;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -18,6 +20,12 @@ final class PartitionProgress {
     private long end;
     /// Where polls go on; -1 until that is known of a partition that has no commit.
     private long position;
+    /// The leader epoch of the batch before [#position], if it is known.
+    private Optional<Integer> positionEpoch;
+    /// The leader epochs of the records from the first unfinished one to [#end], as in [UnfinishedOffsets].
+    private final NavigableMap<Long, Integer> epochs;
+    /// The commit that it began with; null if there was none, and once a record has been polled.
+    private OffsetAndMetadata inherited;
     private int heldRecords;
     private long heldBytes;
     /// Whether it is being given up, so that nothing of it starts any more.
@@ -31,6 +39,9 @@ final class PartitionProgress {
         this.unfinished = left.offsets();
         this.end = left.end();
         this.position = committed == null ? -1 : committed.offset();
+        this.positionEpoch = committed == null ? Optional.empty() : committed.leaderEpoch();
+        this.epochs = left.epochs();
+        this.inherited = committed;
     }
 
     long position() {
@@ -49,12 +60,33 @@ final class PartitionProgress {
     void add(HeldRecord held) {
         long offset = held.offset();
         assert offset >= position;
+        held.record.leaderEpoch().ifPresent(epoch -> forgetIfReplaced(offset, epoch));
         passTo(offset);
         position = offset + 1;
+        positionEpoch = held.record.leaderEpoch();
+        inherited = null;
         if (offset < end && !unfinished.contains(offset)) return;
         queued.add(held);
         heldRecords++;
         heldBytes += held.bytes;
+    }
+
+    /// If an earlier owner saw another epoch at this offset, the log was truncated. What that owner finished from here
+    /// on were other records.
+    private void forgetIfReplaced(long offset, int epoch) {
+        if (offset >= end || epochs.floorKey(offset) == null) return;
+        // A restore from a backup keeps the records, but gives them all epoch 0 and their commits none.
+        boolean isRestored = epoch == 0 && inherited != null && inherited.leaderEpoch().isEmpty();
+        if (isRestored) epochs.replaceAll((_, _) -> 0);
+        if (epochs.floorEntry(offset).getValue() == epoch) return;
+        end = position;
+        unfinished.tailSet(end).clear();
+        epochs.tailMap(end).clear();
+    }
+
+    /// Takes the leader epoch of a position that lies behind transaction markers, which no record tells.
+    void learnEpoch(OffsetAndMetadata next) {
+        if (next.offset() == position && next.leaderEpoch().isPresent()) positionEpoch = next.leaderEpoch();
     }
 
     /// No record will come below this offset. What was left there has been compacted or deleted meanwhile.
@@ -62,6 +94,7 @@ final class PartitionProgress {
         if (offset <= position) return;
         unfinished.subSet(position, offset).clear();
         position = offset;
+        positionEpoch = Optional.empty();
     }
 
     /// @return the next record that may be worked on; null if there is none, or no room for it in a commit
@@ -70,9 +103,13 @@ final class PartitionProgress {
         if (next == null || isHalted) return null;
         long offset = next.offset();
         if (offset >= end) {
+            Optional<Integer> newEpoch = next.record.leaderEpoch()
+                    .filter(it -> epochs.isEmpty() || !it.equals(epochs.lastEntry().getValue()));
+            int chars = charsMax - (epochs.size() + (newEpoch.isPresent() ? 1 : 0)) * UnfinishedOffsets.EPOCH_CHARS;
             boolean hasRoom = unfinished.isEmpty()
-                    || UnfinishedOffsets.fits(unfinished.size() + 1, offset + 1 - unfinished.first(), charsMax);
+                    || UnfinishedOffsets.fits(unfinished.size() + 1, offset + 1 - unfinished.first(), chars);
             if (!hasRoom) return null;
+            newEpoch.ifPresent(epoch -> epochs.put(offset, epoch));
             unfinished.add(offset);
             end = offset + 1;
         }
@@ -82,6 +119,9 @@ final class PartitionProgress {
     void done(HeldRecord held) {
         boolean wasUnfinished = unfinished.remove(held.offset());
         assert wasUnfinished : held;
+        // Records from the position on are still to be compared with their epochs.
+        Long oldestNeeded = epochs.floorKey(unfinished.isEmpty() ? position : Math.min(position, unfinished.first()));
+        if (oldestNeeded != null) epochs.headMap(oldestNeeded).clear();
         heldRecords--;
         heldBytes -= held.bytes;
     }
@@ -91,14 +131,23 @@ final class PartitionProgress {
     /// @return null if all of those are done
     OffsetAndMetadata leftBelow(long cut, int charsMax) {
         var left = new TreeSet<>(unfinished.headSet(cut));
-        if (!left.isEmpty()) return new UnfinishedOffsets(left, Math.min(end, cut)).toCommit(charsMax);
-        return queued.isEmpty() || queued.peek().offset() >= cut ? null : new OffsetAndMetadata(queued.peek().offset());
+        if (!left.isEmpty()) return new UnfinishedOffsets(left, Math.min(end, cut), epochs).toCommit(charsMax);
+        return queued.isEmpty() || queued.peek().offset() >= cut ? null : firstQueued();
+    }
+
+    private OffsetAndMetadata firstQueued() {
+        return new OffsetAndMetadata(queued.peek().offset(), queued.peek().record.leaderEpoch(), "");
     }
 
     /// @return null if nothing is known of the partition yet
     OffsetAndMetadata toCommit(int charsMax) {
-        if (!unfinished.isEmpty()) return new UnfinishedOffsets(unfinished, end).toCommit(charsMax);
-        long next = queued.isEmpty() ? Math.max(end, position) : queued.peek().offset();
-        return next < 0 ? null : new OffsetAndMetadata(next);
+        if (unfinished.isEmpty() && !queued.isEmpty()) return firstQueued();
+        if (unfinished.isEmpty() && position >= end) {
+            return position < 0 ? null : new OffsetAndMetadata(position, positionEpoch, "");
+        }
+        OffsetAndMetadata commit = new UnfinishedOffsets(unfinished, end, epochs).toCommit(charsMax);
+        // Until a record confirms them, the epochs may be those of another cluster, which no leader here would reach.
+        return inherited == null ? commit : new OffsetAndMetadata(commit.offset(),
+                inherited.leaderEpoch().flatMap(_ -> commit.leaderEpoch()), commit.metadata());
     }
 }

@@ -6,7 +6,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -17,11 +21,28 @@ import moldau.client.consumer.OffsetAndMetadata;
 /// metadata: [#PREFIX], and in Base64 a checksum, their count, the distance from the first to `end`, and the gaps
 /// between them in a Rice code. That code is chosen because its length has a bound which never grows when an offset
 /// leaves the set: what [#fits] when a record starts still fits whichever records end first.
-record UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
+///
+/// The epochs follow the gaps, where releases that do not know them stop reading.
+///
+/// @param epochs the leader epochs of these records, by the offset from which each applies. An offset alone does not
+///     identify a record, because an unclean election can put another one there.
+record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long, Integer> epochs) {
     private static final String PREFIX = "parallel1:";
     /// The checksum, the count, the span, and how many low bits of each gap are written as they are.
     private static final int HEADER_BYTES = Integer.BYTES + Integer.BYTES + Long.BYTES + 1;
     private static final int LOW_BITS_MAX = 62;
+    /// A bit that announces it, its offset and the epoch take 97 bits, which Base64 turns into at most this.
+    static final int EPOCH_CHARS = 18;
+
+    UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
+        this(offsets, end, new TreeMap<>());
+    }
+
+    /// Returns a commit whose leader epoch lets the next consumer detect a truncation below `offset`.
+    private OffsetAndMetadata commitAt(long offset, String metadata) {
+        return new OffsetAndMetadata(
+                offset, Optional.ofNullable(epochs.floorEntry(offset)).map(Map.Entry::getValue), metadata);
+    }
 
     /// Whether any `count` offsets within `span` can be told in metadata of so many characters.
     static boolean fits(int count, long span, int charsMax) {
@@ -42,19 +63,19 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
     /// If not all fits, which happens only after the limit was lowered, the highest offsets are told as not done. So
     /// what is told as done of each key is still a beginning of its records.
     OffsetAndMetadata toCommit(int charsMax) {
-        if (offsets.isEmpty()) return new OffsetAndMetadata(end);
+        if (offsets.isEmpty()) return commitAt(end, "");
         long first = offsets.first();
         int count = offsets.size();
         long told = end;
         for (long last : offsets.descendingSet()) {
-            if (last < told - 1 && fits(count, told - first, charsMax)) break;
+            if (last < told - 1 && fits(count, told - first, charsMax - epochs.size() * EPOCH_CHARS)) break;
             told = last;
             count--;
         }
-        if (count == 0) return new OffsetAndMetadata(first);
+        if (count == 0) return commitAt(first, "");
         String text = PREFIX + Base64.getEncoder().withoutPadding().encodeToString(encode(count, told));
         assert text.length() <= charsMax;
-        return new OffsetAndMetadata(first, text);
+        return commitAt(first, text);
     }
 
     private byte[] encode(int count, long told) {
@@ -67,13 +88,30 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
             long gap = each - before - 1;
             at += (int) (gap >> lowBits);
             bits.set(at++);
-            for (int bit = 0; bit < lowBits; bit++) bits.set(at++, (gap >> bit & 1) == 1);
+            at = write(bits, at, gap, lowBits);
             before = each;
+        }
+        for (var each : epochs.headMap(told, true).entrySet()) {
+            bits.set(at++);
+            at = write(bits, at, each.getKey(), Long.SIZE);
+            at = write(bits, at, each.getValue(), Integer.SIZE);
         }
         byte[] gaps = bits.toByteArray();
         ByteBuffer all = ByteBuffer.allocate(HEADER_BYTES + gaps.length)
                 .putInt(0).putInt(count).putLong(told - first).put((byte) lowBits).put(gaps);
         return all.putInt(0, checksum(first, all.array())).array();
+    }
+
+    /// @return the index of the next bit
+    private static int write(BitSet bits, int at, long number, int width) {
+        for (int bit = 0; bit < width; bit++) bits.set(at + bit, (number >> bit & 1) == 1);
+        return at + width;
+    }
+
+    private static long read(BitSet bits, int at, int width) {
+        long number = 0;
+        for (int bit = 0; bit < width; bit++) if (bits.get(at + bit)) number |= 1L << bit;
+        return number;
     }
 
     /// It covers the committed offset too: a tool that moves the offset and keeps the text must not make us skip.
@@ -109,15 +147,19 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
         BitSet bits = BitSet.valueOf(Arrays.copyOfRange(all, HEADER_BYTES, all.length));
         var offsets = new TreeSet<Long>();
         offsets.add(first);
-        for (int at = 0; offsets.size() < count;) {
+        int at = 0;
+        while (offsets.size() < count) {
             int mark = bits.nextSetBit(at);
             if (mark < 0) return null;
-            long gap = (long) (mark - at) << lowBits;
-            at = mark + 1;
-            for (int bit = 0; bit < lowBits; bit++) if (bits.get(at++)) gap |= 1L << bit;
+            long gap = (long) (mark - at) << lowBits | read(bits, mark + 1, lowBits);
+            at = mark + 1 + lowBits;
             if (gap < 0 || gap >= end - offsets.last() - 1) return null;
             offsets.add(offsets.last() + gap + 1);
         }
-        return new UnfinishedOffsets(offsets, end);
+        var epochs = new TreeMap<Long, Integer>();
+        for (; bits.get(at); at += 1 + Long.SIZE + Integer.SIZE) {
+            epochs.put(read(bits, at + 1, Long.SIZE), (int) read(bits, at + 1 + Long.SIZE, Integer.SIZE));
+        }
+        return new UnfinishedOffsets(offsets, end, epochs);
     }
 }

@@ -73,6 +73,11 @@ final class WorkSchedule {
         return OptionalLong.empty();
     }
 
+    /// As [PartitionProgress#learnEpoch].
+    void learnEpoch(TopicPartition partition, OffsetAndMetadata next) {
+        if (partitions.containsKey(partition)) partitions.get(partition).learnEpoch(next);
+    }
+
     private void admit(PartitionProgress progress) {
         for (HeldRecord held = progress.admit(metadataCharsMax); held != null;
                 held = progress.admit(metadataCharsMax)) {

@@ -43,9 +43,9 @@ class UnfinishedOffsetsTest {
 
     @Test
     void theRoomIsWhatTheManualSays() {
-        assertTrue(UnfinishedOffsets.fits(24_000, 24_000, 4096));
-        assertTrue(UnfinishedOffsets.fits(2200, 1_000_000, 4096));
-        assertTrue(UnfinishedOffsets.fits(1100, 1_000_000_000, 4096));
+        assertTrue(UnfinishedOffsets.fits(24_000, 24_000, 4096 - UnfinishedOffsets.EPOCH_CHARS));
+        assertTrue(UnfinishedOffsets.fits(2200, 1_000_000, 4096 - UnfinishedOffsets.EPOCH_CHARS));
+        assertTrue(UnfinishedOffsets.fits(1100, 1_000_000_000, 4096 - UnfinishedOffsets.EPOCH_CHARS));
         assertFalse(UnfinishedOffsets.fits(25_000, 25_000, 4096));
     }
 

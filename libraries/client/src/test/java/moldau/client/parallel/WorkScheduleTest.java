@@ -3,12 +3,16 @@ package moldau.client.parallel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import moldau.client.TopicPartition;
+import moldau.client.common.header.internals.RecordHeaders;
+import moldau.client.common.record.TimestampType;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
@@ -24,6 +28,52 @@ class WorkScheduleTest {
         return schedule.add(partition, LongStream.range(from, to).mapToObj(offset ->
                 new ConsumerRecord<byte[], byte[]>("t", partition.partition(), offset, null,
                         new byte[bytes])).toList(), to);
+    }
+
+    /// Polls one record for each epoch, from offset 0 on.
+    private void addWithEpochs(int... epochs) {
+        schedule.add(A, LongStream.range(0, epochs.length).mapToObj(offset -> new ConsumerRecord<byte[], byte[]>(
+                "t", 0, offset, 0, TimestampType.CREATE_TIME, -1, -1, null, null, new RecordHeaders(),
+                Optional.of(epochs[(int) offset]))).toList(), epochs.length);
+    }
+
+    private List<Long> finishAllButTheFirst(OffsetAndMetadata committed, int... epochs) {
+        schedule.assign(A, committed);
+        addWithEpochs(epochs);
+        schedule.failed(schedule.start(0), 0);
+        var finished = new ArrayList<Long>();
+        for (HeldRecord each = schedule.start(0); each != null; each = schedule.start(0)) {
+            finished.add(each.offset());
+            schedule.succeeded(each);
+        }
+        return finished;
+    }
+
+    @Test
+    void onlyRecordsWithTheCommittedEpochsCountAsFinished() {
+        finishAllButTheFirst(null, 3, 3, 5, 5);
+        OffsetAndMetadata commit = schedule.toCommit(List.of(A)).get(A);
+        var copied = new OffsetAndMetadata(0, commit.metadata());
+
+        assertEquals(Optional.of(3), commit.leaderEpoch());
+        assertEquals(List.of(4L), finishAllButTheFirst(commit, 3, 3, 5, 5, 6), "a clean election");
+        assertEquals(List.of(3L, 4L), finishAllButTheFirst(commit, 3, 3, 5, 6, 6), "an unclean election");
+        assertEquals(List.of(2L, 3L), finishAllButTheFirst(commit, 3, 3, 3, 3), "the older leader is back");
+        assertEquals(List.of(3L), finishAllButTheFirst(copied, 3, 3, 5, 1_005), "a mirror's failover");
+        assertEquals(List.of(4L), finishAllButTheFirst(copied, 0, 0, 0, 0, 0), "a restore");
+    }
+
+    @Test
+    void aCommitHasTheEpochOfItsPosition() {
+        schedule.assign(A, null);
+        addWithEpochs(3);
+        schedule.succeeded(schedule.start(0));
+        assertEquals(new OffsetAndMetadata(1, Optional.of(3), ""), schedule.toCommit(List.of(A)).get(A));
+
+        var afterMarker = new OffsetAndMetadata(2, Optional.of(4), "");
+        schedule.add(A, List.of(), 2);
+        schedule.learnEpoch(A, afterMarker);
+        assertEquals(afterMarker, schedule.toCommit(List.of(A)).get(A));
     }
 
     @Test
