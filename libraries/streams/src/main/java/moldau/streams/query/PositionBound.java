@@ -2,11 +2,10 @@ package moldau.streams.query;
 
 /// The position that a store must have reached in order to answer a query.
 ///
-/// - A store reaches a record's offset with the first change that the record makes. If one record makes several, as in
-///   a session store, a query can come between them. `READ_COMMITTED` avoids that for persistent stores.
+/// - A query fails with `NOT_UP_TO_BOUND` while a record within its bound is being processed, or waits in a cache that
+///   the query does not read. Caches are flushed at the next commit.
 /// - A record that does not change the store does not move its position.
-/// - Caches, `suppress` and joins with a grace period pass records on out of order. A store after them, or a query that
-///   skips the cache, can therefore lack an earlier record that is still held back.
+/// - A bound does not wait for results that `suppress` or a join with a grace period emits only at a later time.
 /// - The position of a custom store is read after the result, and can be newer than it.
 /// - An iterator can show changes that are newer than its result's position.
 /// - Restoring from a changelog does not move the position, so a restored store reaches a bound only with its next

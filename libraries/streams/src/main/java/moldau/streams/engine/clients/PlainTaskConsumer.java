@@ -68,6 +68,16 @@ record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMet
     }
 
     @Override
+    public void seek(TopicPartition partition, OffsetAndMetadata next) {
+        consumer.seek(partition, next);
+    }
+
+    @Override
+    public OffsetAndMetadata next(TopicPartition partition) {
+        return consumer.next(partition);
+    }
+
+    @Override
     public void seekToBeginning(TopicPartition partition) {
         consumer.seekToBeginning(List.of(partition));
     }

@@ -3,6 +3,7 @@ package moldau.streams.engine.clients;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +26,13 @@ import moldau.client.engine.TracingAgent;
 /// A consumer with Kafka's interface, as a program's supplier made it.
 ///
 /// @param assignor where the [SuppliedAssignor] in its settings finds ours
-record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<Assignor> assignor)
-        implements TaskConsumer {
+/// @param polledUpTo the positions that polls have reported, because no other call tells their leader epochs
+record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<Assignor> assignor,
+        Map<TopicPartition, OffsetAndMetadata> polledUpTo) implements TaskConsumer {
+    SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<Assignor> assignor) {
+        this(consumer, assignor, new HashMap<>());
+    }
+
     private record Forwarder(RebalanceListener listener) implements ConsumerRebalanceListener {
         @Override
         public void onPartitionsRevoked(Collection<TopicPartition> partitions) {
@@ -85,6 +91,7 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
     @Override
     public List<PolledRecords> poll(Duration timeout) {
         ConsumerRecords<byte[], byte[]> came = consumer.poll(timeout);
+        polledUpTo.putAll(came.nextOffsets());
         List<PolledRecords> all = new ArrayList<>();
         for (TopicPartition each : came.partitions()) {
             List<ConsumerRecord<byte[], byte[]>> records = came.records(each);
@@ -105,6 +112,17 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
     @Override
     public void seek(TopicPartition partition, long offset) {
         consumer.seek(partition, offset);
+    }
+
+    @Override
+    public void seek(TopicPartition partition, OffsetAndMetadata next) {
+        polledUpTo.remove(partition);
+        consumer.seek(partition, next);
+    }
+
+    @Override
+    public OffsetAndMetadata next(TopicPartition partition) {
+        return polledUpTo.get(partition);
     }
 
     @Override

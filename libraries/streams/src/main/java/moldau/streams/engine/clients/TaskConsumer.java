@@ -44,6 +44,12 @@ public interface TaskConsumer extends AutoCloseable {
 
     void seek(TopicPartition partition, long offset);
 
+    /// Goes back from there by itself if the leader epoch shows that the log was truncated.
+    void seek(TopicPartition partition, OffsetAndMetadata next);
+
+    /// Returns a recent position with its leader epoch; null if none is known.
+    OffsetAndMetadata next(TopicPartition partition);
+
     void seekToBeginning(TopicPartition partition);
 
     void seekToEnd(TopicPartition partition);

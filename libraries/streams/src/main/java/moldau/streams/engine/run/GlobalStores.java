@@ -64,6 +64,7 @@ final class GlobalStores implements Runnable {
     private volatile boolean isEnding;
     private volatile TaskConsumer consumer;
     private StreamTask task;
+    private ChangelogEpochs epochs;
     /// Whether the stores have records that their topics have lost.
     private boolean areAheadOfLogs;
     /// For how long their directory had not been used; 0 once they have been checked.
@@ -188,12 +189,16 @@ final class GlobalStores implements Runnable {
 
     /// @return null if reading on makes the stores right
     private String objection(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
-            Map<String, String> ids) {
+            Map<String, String> ids, Map<TopicPartition, Integer> currentEpochs) {
         if (ChangelogIds.differ(application.directory().global(), ids)) return "a topic was deleted and created again";
         TombstoneRetention retention = new TombstoneRetention(application.admin(), inputs.keySet());
         for (TopicPartition input : applied.keySet()) {
             long next = applied.get(input) + 1;
             if (next < starts.get(input) || next > ends.get(input)) return input + " has no offset " + next;
+            var mark = new LeaderEpochs.Mark(applied.get(input), epochs.of(input));
+            if (new LeaderEpochs(application.admin()).hasLost(input, mark, currentEpochs.get(input))) {
+                return input + " was truncated";
+            }
             if (next < ends.get(input) && retention.mayHaveLost(input.topic(), unusedMs)) {
                 return "they are older than delete.retention.ms of " + input.topic();
             }
@@ -214,7 +219,9 @@ final class GlobalStores implements Runnable {
         Map<TopicPartition, Long> ends = ask("the end offsets", () -> reader.endOffsets(inputs.keySet()));
         Map<String, String> ids = ask("the ids", () -> ChangelogIds.now(application.admin(),
                 inputs.keySet().stream().map(TopicPartition::topic).distinct().toList()));
-        String objection = ask("the settings", () -> objection(starts, ends, ids));
+        epochs = new ChangelogEpochs(directory);
+        var currentEpochs = ask("the epochs", () -> new LeaderEpochs(application.admin()).current(inputs.keySet()));
+        String objection = ask("the settings", () -> objection(starts, ends, ids, currentEpochs));
         if (objection != null) {
             LOG.warn("The global stores are restored from the beginning of their topics: {}", objection);
             task.closeAndWipe();
@@ -223,13 +230,15 @@ final class GlobalStores implements Runnable {
         unusedMs = 0;
         opened.note(task.files().keySet());
         if (!task.files().isEmpty()) ChangelogIds.note(directory, ids);
+        epochs.note(currentEpochs);
         task.activate(application.hooks().wallMs().getAsLong());
         reader.assign(inputs.keySet());
         StateRestoreListener listener = application.hooks().restoreListener();
         Map<TopicPartition, Long> counts = new TreeMap<>();
         inputs.forEach((input, store) -> {
             long next = applied.containsKey(input) ? applied.get(input) + 1 : starts.get(input);
-            reader.seek(input, next);
+            if (applied.containsKey(input)) reader.seek(input, epochs.position(input, next));
+            else reader.seek(input, next);
             counts.put(input, 0L);
             listener.onRestoreStart(input, store, next, ends.get(input));
         });
@@ -281,6 +290,8 @@ final class GlobalStores implements Runnable {
                         inputs.get(each.partition()));
                 areAheadOfLogs = true;
             }
+            // After a truncation the old epoch stays, so that the stores are rebuilt even if the process is killed.
+            if (!areAheadOfLogs) epochs.advance(each.partition(), each.records().getLast());
             apply(each, nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
         }

@@ -24,6 +24,7 @@ final class HeldTask {
     final TaskId id;
     final StreamTask task;
     final StoreAge age;
+    final ChangelogEpochs epochs;
     TaskProgress progress;
     Stage stage;
     /// Whether its changelogs are being read for this stage, and its inputs are where the group has got to.
@@ -43,7 +44,8 @@ final class HeldTask {
     /// At which its stores are filled in this stage.
     Pace pace = new Pace();
 
-    HeldTask(TaskId id, StreamTask task, Stage stage, StoreAge age) {
+    HeldTask(TaskId id, StreamTask task, Stage stage, StoreAge age, ChangelogEpochs epochs) {
+        this.epochs = epochs;
         this.age = age;
         this.id = id;
         this.task = task;

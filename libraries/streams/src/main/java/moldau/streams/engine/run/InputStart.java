@@ -2,6 +2,7 @@ package moldau.streams.engine.run;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -39,8 +40,9 @@ final class InputStart {
         for (TopicPartition input : inputs) {
             Groups.Committed at = committed.get(input);
             if (at != null) {
-                resumed.put(input, new OffsetAndMetadata(at.offset(), at.metadata()));
-                consumer.seek(input, at.offset());
+                Optional<Integer> epoch = Optional.of(at.leaderEpoch()).filter(each -> each >= 0);
+                resumed.put(input, new OffsetAndMetadata(at.offset(), epoch, at.metadata()));
+                consumer.seek(input, resumed.get(input));
                 continue;
             }
             AutoOffsetReset policy = policy(plan, input);

@@ -51,6 +51,9 @@ final class RecordSender implements AutoCloseable {
     private final ProductionExceptionHandler handler;
     /// Offsets of the last records by partition, for topics whose offsets are wanted.
     private final Map<TopicPartition, Long> lastOffsets = new HashMap<>();
+    private final ChangelogWrites writes = new ChangelogWrites();
+    /// Whether a record since the last flush has failed, or was acknowledged without its offset.
+    private volatile boolean lacksOffsets;
     private final boolean isTransactional;
     /// Whether something was sent since [#sendNow]. Of the thread alone.
     private boolean isHolding;
@@ -71,6 +74,11 @@ final class RecordSender implements AutoCloseable {
         this.isTransactional = isTransactional;
         this.producer = producer;
         this.handler = handler;
+    }
+
+    /// Tells how far a task that begins to run has a changelog.
+    void continues(TaskId task, TopicPartition changelog, long lastOffset) {
+        writes.of(task, changelog).startAfter(lastOffset);
     }
 
     /// Where one task's records go.
@@ -102,6 +110,7 @@ final class RecordSender implements AutoCloseable {
                 }
                 route.offset = origin == null ? -1 : origin.offset();
                 producer.send(event, route);
+                if (route.count != null) route.count.add();
             }
 
             @Override
@@ -127,6 +136,8 @@ final class RecordSender implements AutoCloseable {
         private final String inputTopic;
         private final int inputPartition;
         private final Gap gapBefore = gap;
+        /// Null unless they are changes of a store.
+        private final ChangelogWrites.Count count;
         /// Of the input record whose result is being sent.
         private long offset;
 
@@ -135,6 +146,8 @@ final class RecordSender implements AutoCloseable {
             this.topic = first.topic();
             this.hasPartition = first.partition() != Event.ANY;
             this.wantsOffset = wantsOffset;
+            this.count = wantsOffset && sink == null && first.partition() == task.partition()
+                    ? writes.of(task, new TopicPartition(topic, task.partition())) : null;
             this.sink = sink;
             this.inputTopic = origin == null ? null : origin.topic();
             this.inputPartition = origin == null ? -1 : origin.partition();
@@ -216,11 +229,13 @@ final class RecordSender implements AutoCloseable {
     }
 
     private synchronized void note(TopicPartition partition, long offset) {
+        if (offset < 0) lacksOffsets = true;
         lastOffsets.merge(partition, offset, Math::max);
     }
 
     /// On the producer's loop, or on the thread if the record was refused at once.
     private void failed(Errand errand, RuntimeException thrown) {
+        lacksOffsets = true;
         KafkaException why = Refusals.forHandler(thrown);
         if (!isForHandler(errand, why)) return;
         TaskId task = errand.task();
@@ -312,6 +327,13 @@ final class RecordSender implements AutoCloseable {
         check();
         synchronized (this) {
             Map<TopicPartition, Long> last = Map.copyOf(lastOffsets);
+            Set<TaskId> truncated = writes.flushed(last, !lacksOffsets);
+            lacksOffsets = false;
+            if (!truncated.isEmpty()) {
+                // The other tasks get their offsets with the next flush.
+                lastOffsets.keySet().removeIf(each -> writes.belongsTo(each, truncated));
+                throw new TaskCorruptedException(truncated);
+            }
             lastOffsets.clear();
             return last;
         }

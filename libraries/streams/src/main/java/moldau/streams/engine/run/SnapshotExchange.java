@@ -198,12 +198,13 @@ final class SnapshotExchange implements SnapshotSource {
         // The receiver takes a snapshot for current, and would not notice that tombstones since then are gone.
         if (StoreAge.isBehind(application.directory().of(task))) return stores;
         Map<String, String> ids = ChangelogIds.noted(application.directory().of(task));
+        ChangelogEpochs epochs = new ChangelogEpochs(application.directory().of(task));
         for (OpenTask each : open.get()) {
             if (!each.id().equals(task)) continue;
             each.files().forEach((store, files) -> {
                 TopicPartition changelog = each.changelogs().get(store);
                 if (changelog == null || !ids.containsKey(changelog.topic())) return;
-                stores.add(new OpenStore(store, files, changelog, ids.get(changelog.topic())));
+                stores.add(new OpenStore(store, files, changelog, ids.get(changelog.topic()), epochs.of(changelog)));
             });
         }
         return stores;
@@ -295,6 +296,7 @@ final class SnapshotExchange implements SnapshotSource {
             throw new ProcessorStateException("A snapshot cannot be moved into " + own + ": " + failure, failure);
         }
         StoreAge.replaced(own, fetched.asOfMs());
+        new ChangelogEpochs(own).forget();
         synchronized (this) {
             installedAtMs.put(task, application.world().clock().nowMs());
             chores.put(task, submit(() -> sync(task, files)));

@@ -317,6 +317,10 @@ final class SnapshotJob implements Runnable {
                 return "store " + each.name() + " has records of " + changelog + " that the group has not committed";
             }
             if (each.offset() + 1 < starts.get(changelog)) return changelog + " begins after the snapshot ends";
+            var mark = new LeaderEpochs.Mark(each.offset(), each.leaderEpoch());
+            if (new LeaderEpochs(application.admin()).hasLost(changelog, mark)) {
+                return "store " + each.name() + " has records that " + changelog + " may have lost";
+            }
             gained += each.offset() + 1 - Math.max(starts.get(changelog), had.getOrDefault(changelog, -1L) + 1);
             records += each.offset() + 1 - starts.get(changelog);
         }

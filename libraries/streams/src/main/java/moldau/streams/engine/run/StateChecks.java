@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -63,20 +64,32 @@ final class StateChecks {
         Map<TopicPartition, Long> ends =
                 filled.isEmpty() ? Map.of() : application.admin().offsets(filled, Admin.LATEST);
         TombstoneRetention retention = new TombstoneRetention(application.admin(), filled);
+        Map<TopicPartition, Integer> epochs = new LeaderEpochs(application.admin())
+                .current(fresh.stream().flatMap(StateChecks::changelogs).map(ChangelogState::changelog).toList());
         Set<TaskId> outdated = new TreeSet<>();
         for (HeldTask held : fresh) {
             Map<TopicPartition, Long> behind = new HashMap<>();
             for (ChangelogState log : filled(held)) {
                 long end = log.isSource() ? next(committed, log.changelog()) : ends.get(log.changelog());
                 if (isBehind(log, end)) behind.put(log.changelog(), end);
-                String objection = objection(held, log, end, retention);
+                String objection = isTruncated(held, log, epochs.get(log.changelog()))
+                        ? "it has records that a change of leader may have removed from that log"
+                        : objection(held, log, end, retention);
                 if (objection == null) continue;
                 distrust(held, log, objection);
                 outdated.add(held.id);
             }
-            if (!outdated.contains(held.id)) held.age.checked(behind);
+            if (outdated.contains(held.id)) continue;
+            held.age.checked(behind);
+            held.epochs.note(changelogs(held).map(ChangelogState::changelog).distinct()
+                    .collect(Collectors.toMap(each -> each, epochs::get)));
         }
         return outdated;
+    }
+
+    private boolean isTruncated(HeldTask held, ChangelogState log, int currentEpoch) {
+        var mark = new LeaderEpochs.Mark(log.lastOffset(), held.epochs.of(log.changelog()));
+        return new LeaderEpochs(application.admin()).hasLost(log.changelog(), mark, currentEpoch);
     }
 
     /// Has the stores deleted whose changelogs no longer have the records that come next for them.
@@ -110,9 +123,13 @@ final class StateChecks {
     }
 
     /// The changelogs of which a task's stores have something.
-    private static List<ChangelogState> filled(HeldTask held) {
-        return held.task.changelogs().stream().filter(each -> each.lastOffset() >= 0)
-                .filter(each -> !each.isSource() || held.task.inputs().contains(each.changelog())).toList();
+    static List<ChangelogState> filled(HeldTask held) {
+        return changelogs(held).filter(each -> each.lastOffset() >= 0).toList();
+    }
+
+    private static Stream<ChangelogState> changelogs(HeldTask held) {
+        return held.task.changelogs().stream()
+                .filter(each -> !each.isSource() || held.task.inputs().contains(each.changelog()));
     }
 
     /// Where the group reads on in an input; 0 if it has committed nothing there.

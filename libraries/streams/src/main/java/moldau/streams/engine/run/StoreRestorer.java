@@ -104,7 +104,8 @@ final class StoreRestorer implements AutoCloseable {
         consumer.resume(logs.keySet());
         for (TopicPartition each : logs.keySet()) {
             Replay replay = replays.get(each);
-            consumer.seek(each, replay.next);
+            if (logs.get(each).lastOffset() < 0) consumer.seek(each, replay.next);
+            else consumer.seek(each, replay.held.epochs.position(each, replay.next));
             if (replay.isStandby) standbyListener.onUpdateStart(each, replay.store, replay.next);
             else listener.onRestoreStart(each, replay.store, replay.next, Math.max(replay.next, replay.end));
             isCatchingUp |= replay.isStandby;
@@ -262,6 +263,7 @@ final class StoreRestorer implements AutoCloseable {
         }
         if (due.isEmpty()) return;
         assert !replay.held.isRunning() : "task " + replay.held.id + " is restored while it runs";
+        replay.held.epochs.advance(replay.changelog, due.getLast());
         // An input may have records without keys, which its table has passed over.
         replay.held.task.restore(replay.store, due.stream().filter(each -> each.key() != null).toList());
         replay.next = due.getLast().offset() + 1;

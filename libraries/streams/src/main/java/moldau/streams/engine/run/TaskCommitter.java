@@ -121,6 +121,7 @@ final class TaskCommitter {
             if (position > Math.max(0, held.progress.committedOffsets().get(input))) {
                 held.task.position(input, position);
             }
+            if (consumer.next(input) instanceof OffsetAndMetadata next) held.task.learnEpoch(input, next);
         }
     }
 

@@ -336,6 +336,7 @@ final class TaskLoop implements Runnable {
         if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
         sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
+        tasks.watchChangelogs();
         summary.logIfDue(clock.nowMs());
     }
 

@@ -50,6 +50,7 @@ final class Tasks {
     private final StoreRestorer restorer;
     private final InputStart inputStart;
     private final StateChecks checks;
+    private final ChangelogWatch changelogWatch;
     private final Rebuilds rebuilds = new Rebuilds();
     private final Surroundings around;
     private final ThreadMeters meters;
@@ -73,6 +74,7 @@ final class Tasks {
         this.restorer = restorer;
         this.inputStart = new InputStart(application, consumer);
         this.checks = new StateChecks(application);
+        this.changelogWatch = new ChangelogWatch(application);
         this.around = around;
         this.meters = meters;
     }
@@ -149,6 +151,7 @@ final class Tasks {
     /// Lets go of all that the thread is not to have any more. What running tasks did has been committed, if they
     /// are concerned.
     void assign(Map<TaskId, Set<TopicPartition>> newActive, Map<TaskId, Set<TopicPartition>> newStandby) {
+        changelogWatch.beforeStop(upsetBy(newActive).toList());
         active = new TreeMap<>(newActive);
         standby = new TreeMap<>(newStandby);
         standby.keySet().removeAll(active.keySet());
@@ -207,6 +210,7 @@ final class Tasks {
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
         StreamTask task = null;
         StoreAge age;
+        ChangelogEpochs epochs;
         SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
             snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs), inputs, stage != Stage.STANDBY);
@@ -220,6 +224,7 @@ final class Tasks {
             OpenedStores opened = new OpenedStores(application.directory().of(id), sub, application.id());
             age = opened.check(application.world().clock().wallMs());
             if (isCurrent) age.caughtUp();
+            epochs = new ChangelogEpochs(application.directory().of(id));
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
             opened.note(task.files().keySet());
@@ -244,7 +249,7 @@ final class Tasks {
             return;
         }
         meters.taskCreated();
-        held.put(id, new HeldTask(id, task, stage, age));
+        held.put(id, new HeldTask(id, task, stage, age, epochs));
         application.idleState().taken(id);
     }
 
@@ -372,6 +377,9 @@ final class Tasks {
         application.snapshots().caughtUp(task.id);
         // From here on its stores may have what is not committed: processors write to them as they are made.
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
+        for (StreamTask.ChangelogState each : task.task.changelogs()) {
+            if (!each.isSource()) sender.continues(task.id, each.changelog(), each.lastOffset());
+        }
         task.stage = Stage.RUNNING;
         task.task.activate(application.hooks().wallMs().getAsLong());
         for (TopicPartition each : task.task.inputs()) readers.put(each, task);
@@ -410,6 +418,7 @@ final class Tasks {
         isWaiting = false;
         application.snapshots().want(this, Set.of());
         Cleanup cleanup = new Cleanup();
+        cleanup.run(() -> changelogWatch.beforeStop(held.values()));
         for (HeldTask each : List.copyOf(held.values())) cleanup.run(() -> close(each, isCommitted));
         show();
         cleanup.rethrow();
@@ -469,6 +478,11 @@ final class Tasks {
         }
     }
 
+    /// As [ChangelogWatch#tick].
+    void watchChangelogs() {
+        changelogWatch.tick(held.values());
+    }
+
     /// As [InputStart#recover].
     void recover(InvalidOffsetException invalid) {
         inputStart.recover(application.lastPlan(), invalid);
@@ -491,6 +505,7 @@ final class Tasks {
     /// @param corrupted tasks that lose all stores with a changelog. Others lose only the stores that are corrupt
     void revive(Set<TaskId> corrupted) {
         isWaiting = true;
+        changelogWatch.beforeStop(without(List.copyOf(held.values()), corrupted));
         for (HeldTask each : List.copyOf(held.values())) {
             if (corrupted.contains(each.id)) wipeLoggedStores(each);
             else if (each.task.corruption() != null) rebuild(each);

@@ -121,7 +121,8 @@ public final class SnapshotFolder {
             List<SnapshotOffer.File> files = new ArrayList<>();
             for (Path file : files(store)) files.add(new SnapshotOffer.File(text(store.relativize(file)),
                     Files.size(file)));
-            offered.add(new SnapshotOffer.Store(each.name(), text(below), each.topicId(), offset, files));
+            offered.add(new SnapshotOffer.Store(
+                    each.name(), text(below), each.topicId(), offset, each.leaderEpoch(), files));
         }
         return new SnapshotOffer(offered);
     }

@@ -15,7 +15,9 @@ public record SnapshotOffer(List<Store> stores) {
     /// @param directory below that of the task, with `/` between its names
     /// @param topicId of the changelog when the store was filled: a topic of the same name may be another one
     /// @param offset the last one of the changelog that the files have
-    public record Store(String name, String directory, String topicId, long offset, List<File> files) {}
+    /// @param leaderEpoch one in which the changelog had that offset; -1 if it is not known
+    public record Store(
+            String name, String directory, String topicId, long offset, int leaderEpoch, List<File> files) {}
 
     /// @param path below the store's directory
     public record File(String path, long bytes) {}
@@ -45,6 +47,8 @@ public record SnapshotOffer(List<Store> stores) {
                 out.writeLong(each.bytes);
             }
         }
+        // The epochs come last, where older releases stop reading.
+        for (Store store : stores) out.writeInt(store.leaderEpoch);
         return bytes.toByteArray();
     }
 
@@ -53,7 +57,8 @@ public record SnapshotOffer(List<Store> stores) {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         List<Store> stores = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
-            Store store = new Store(in.readUTF(), below(in.readUTF()), in.readUTF(), in.readLong(), new ArrayList<>());
+            Store store =
+                    new Store(in.readUTF(), below(in.readUTF()), in.readUTF(), in.readLong(), -1, new ArrayList<>());
             if (!store.directory.equals(store.name) && !store.directory.equals("rocksdb/" + store.name)) {
                 throw new IOException("store " + store.name + " does not belong to " + store.directory);
             }
@@ -63,6 +68,11 @@ public record SnapshotOffer(List<Store> stores) {
                 store.files.add(file);
             }
             stores.add(store);
+        }
+        for (int i = 0; i < stores.size() && in.available() > 0; i++) {
+            Store store = stores.get(i);
+            stores.set(i,
+                    new Store(store.name, store.directory, store.topicId, store.offset, in.readInt(), store.files));
         }
         return new SnapshotOffer(stores);
     }

@@ -8,7 +8,8 @@ import moldau.streams.processor.TaskId;
 /// What a [SnapshotServer] asks of its instance, from threads of its own.
 public interface SnapshotSource {
     /// @param topicId as in [SnapshotOffer.Store]
-    record OpenStore(String name, StoreFiles files, TopicPartition changelog, String topicId) {}
+    /// @param leaderEpoch as in [SnapshotOffer.Store]
+    record OpenStore(String name, StoreFiles files, TopicPartition changelog, String topicId, int leaderEpoch) {}
 
     /// Whether a member of the group has the [MemberCertificate] with this fingerprint.
     boolean isMember(String fingerprint);

@@ -46,6 +46,7 @@ final class CachedEntries {
     private final StoreMeters meters;
     private final Drain drain;
     private final LongSupplier latestBelow;
+    private final HeldOffsets heldOffsets;
     private StorePosition progress = new StorePosition();
     /// Null until somebody asks for a range: most stores are never asked for one.
     private SortedKeys sorted;
@@ -107,6 +108,7 @@ final class CachedEntries {
         this.keyed = keyed;
         this.drain = drain;
         this.latestBelow = latestBelow;
+        this.heldOffsets = context.heldOffsets(store);
         this.meters = context.meters(store);
         meters.hasCache(context.taskId());
     }
@@ -151,6 +153,7 @@ final class CachedEntries {
             boolean isHere = entries.find(key.get());
             set(key, isHere, value, noteLength, DIRTY | (isHere ? below() : below).ordinal() << BELOW_SHIFT);
             context.advance(progress);
+            if (!cache.isOff()) heldOffsets.add(origin);
             dirtyCount++;
             if (firstDirty == NOWHERE) firstDirty = entries.position();
             if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
@@ -309,6 +312,8 @@ final class CachedEntries {
         int at;
         int until;
         synchronized (this) {
+            // Changes that cancel out leave nothing to flush.
+            if (isFlushed()) heldOffsets.clear();
             if (isFlushing || firstDirty == NOWHERE) return false;
             isFlushing = true;
             at = firstDirty;
@@ -317,6 +322,7 @@ final class CachedEntries {
         try {
             for (; at != until; at = firstDirty) drain(at);
             drain(until);
+            if (dirtyCount == 0) heldOffsets.flushed();
         } finally {
             synchronized (this) {
                 isFlushing = false;
@@ -456,6 +462,7 @@ final class CachedEntries {
         assert !isFlushing : "a store is closed by what its cache lets go on";
         detachRanges();
         entries.clear();
+        heldOffsets.clear();
         progress = new StorePosition();
         sorted = null;
         firstDirty = NOWHERE;

@@ -83,6 +83,7 @@ final class KeptLifecycle implements Layer {
         if (keyed == null) return false;
         listener = newListener;
         isOldWanted = withOldValues;
+        if (context != null) context.forwardsThroughCache(name);
         return true;
     }
 

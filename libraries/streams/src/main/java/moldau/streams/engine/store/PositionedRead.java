@@ -30,7 +30,7 @@ final class PositionedRead {
         position = source.getPosition();
     }
 
-    private static boolean skipsCache(Object query) {
+    static boolean skipsCache(Object query) {
         return switch (query) {
             case KeyQuery<?, ?> one -> one.isSkipCache();
             case TimestampedKeyQuery<?, ?> one -> one.isSkipCache();

@@ -1,5 +1,6 @@
 package moldau.streams.engine.store;
 
+import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.errors.StreamsException;
@@ -49,6 +50,21 @@ public interface StoreContext extends StateStoreContext {
     default boolean isBoundBy(String store, String topic, int partition) {
         return partition == taskId().partition();
     }
+
+    /// Whether changes of an input record up to `offset` may still be on their way to a store. For any thread.
+    ///
+    /// @param skipsCache whether changes in the store's own cache count as on their way
+    default boolean hasPending(String store, boolean skipsCache, TopicPartition input, long offset) {
+        return false;
+    }
+
+    /// Returns where the cache of a store notes what it holds back.
+    default HeldOffsets heldOffsets(String store) {
+        return new HeldOffsets();
+    }
+
+    /// Tells that the processor that is being initialized forwards its results when they leave this store's cache.
+    default void forwardsThroughCache(String store) {}
 
     /// What a store counts in.
     default StoreMeters meters(String store) {

@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Iterator;
 import java.util.function.Supplier;
+import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStore;
 import moldau.streams.query.FailureReason;
 import moldau.streams.query.Position;
@@ -31,7 +32,8 @@ final class StoreQueries<R> {
 
     QueryResult<R> answer(Query<R> query) {
         PositionedRead read = new PositionedRead(store.inner(), query);
-        QueryResult<R> result = withinBound(read::position, () -> ask(query, read));
+        boolean skipsCache = PositionedRead.skipsCache(query) || CommittedReads.areAsked();
+        QueryResult<R> result = withinBound(read::position, skipsCache, () -> ask(query, read));
         if (config.isCollectExecutionInfo()) {
             result.addExecutionInfo("Handled in " + store.getClass() + " of store " + store.name());
         }
@@ -39,9 +41,12 @@ final class StoreQueries<R> {
     }
 
     /// A result that has a position keeps it, because the store that answered knows best what it read.
-    private QueryResult<R> withinBound(Supplier<Position> position, Supplier<QueryResult<R>> ask) {
+    private QueryResult<R> withinBound(Supplier<Position> position, boolean skipsCache, Supplier<QueryResult<R>> ask) {
         Position before = position.get();
-        QueryResult<R> result = isReached(before) ? ask.get() : notUpToBound(before);
+        QueryResult<R> result;
+        if (!isReached(before)) result = notUpToBound(before);
+        else if (hasPending(skipsCache)) result = notApplied();
+        else result = ask.get();
         if (result.getPosition() == null) result.setPosition(position.get());
         return result;
     }
@@ -70,12 +75,31 @@ final class StoreQueries<R> {
     /// A store of the program's own may know queries of the program's own. It has to reach the bound without the cache.
     private QueryResult<R> askInnermost(StateStore outer, Query<R> query) {
         if (outer instanceof Layer layer) return askInnermost(layer.inner(), query);
-        return withinBound(outer::getPosition, () -> outer.query(query, bound, config));
+        return withinBound(outer::getPosition, true, () -> outer.query(query, bound, config));
     }
 
     private QueryResult<R> notUpToBound(Position position) {
         int partition = context.taskId().partition();
         return QueryResult.notUpToBound(position, bound, partition < 0 ? null : partition);
+    }
+
+    private QueryResult<R> notApplied() {
+        return QueryResult.forFailure(FailureReason.NOT_UP_TO_BOUND, "A record within " + bound + " is still being"
+                + " processed, or waits in a cache before store " + store.name() + ". Try again.");
+    }
+
+    /// Must be asked after the position was read, when the task has begun every record within the bound.
+    private boolean hasPending(boolean skipsCache) {
+        for (String topic : bound.position().getTopics()) {
+            for (var wanted : bound.position().getPartitionPositions(topic).entrySet()) {
+                var input = new TopicPartition(topic, wanted.getKey());
+                if (context.isBoundBy(store.name(), topic, input.partition())
+                        && context.hasPending(store.name(), skipsCache, input, wanted.getValue())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private boolean isReached(Position position) {

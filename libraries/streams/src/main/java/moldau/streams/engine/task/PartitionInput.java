@@ -2,10 +2,13 @@ package moldau.streams.engine.task;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.TracingAgent;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
@@ -29,6 +32,7 @@ final class PartitionInput {
     private final TaskMeters.NodeMeters nodeMeters;
     private final TaskMeters.TopicMeters topicMeters;
     private final ArrayDeque<ConsumerRecord<byte[], byte[]>> waiting = new ArrayDeque<>();
+    private final AtomicLong inProcess;
 
     private long waitingBytes;
     private ConsumerRecord<byte[], byte[]> head;
@@ -37,6 +41,8 @@ final class PartitionInput {
     private long partitionTimeMs = -1;
     /// The first offset that is not yet done, as far as the queue knows; -1 before any record.
     private long next = -1;
+    /// The leader epoch of the batch before [#next], if it is known.
+    private Optional<Integer> epoch = Optional.empty();
     /// Whether there is nothing at the broker that is not here.
     boolean caughtUp;
     /// Until when an empty queue is waited for; -1 if that has not begun.
@@ -45,6 +51,7 @@ final class PartitionInput {
     PartitionInput(StreamTask task, TopicPartition partition, TopologyNode.Source node, List<TaskStep> children) {
         this.task = task;
         this.partition = partition;
+        this.inProcess = task.pending.inProcess(partition);
         this.source = node.name();
         NodeSerdes serdes = new NodeSerdes(task, node.name());
         keyDeserializer = serdes.deserializer(node.reading().keyDeserializer(), true);
@@ -72,6 +79,7 @@ final class PartitionInput {
         if (offset >= next) return;
         if (head != null && head.offset() >= offset) clear();
         next = offset;
+        epoch = Optional.empty();
         task.progressed();
     }
 
@@ -107,12 +115,22 @@ final class PartitionInput {
     void position(long position) {
         if (head != null || position <= next) return;
         next = position;
+        epoch = Optional.empty();
         task.progressed();
     }
 
     /// Where reading must begin if the task starts anew; -1 if nothing was read.
     long next() {
         return head == null ? next : head.offset();
+    }
+
+    /// The leader epoch to commit with [#next()], by which the task's next owner detects a truncation.
+    Optional<Integer> nextEpoch() {
+        return head == null ? epoch : head.leaderEpoch();
+    }
+
+    void learnEpoch(OffsetAndMetadata position) {
+        if (position.offset() == next && epoch.isEmpty()) epoch = position.leaderEpoch();
     }
 
     /// Reads the next record that is not dropped.
@@ -122,6 +140,7 @@ final class PartitionInput {
             if (raw == null) return;
             waitingBytes -= bytes(raw);
             next = raw.offset() + 1;
+            epoch = raw.leaderEpoch();
             Record<Object, Object> record = read(raw);
             if (record != null) {
                 head = raw;
@@ -172,10 +191,12 @@ final class PartitionInput {
         partitionTimeMs = Math.max(partitionTimeMs, record.timestamp());
         now.streamTimeMs = Math.max(now.streamTimeMs, record.timestamp());
         now.begin(raw, record);
+        inProcess.setRelease(raw.offset());
         topicMeters.passed(raw.key(), raw.value(), raw.headers());
         nodeMeters.reached(now.wallClockMs - record.timestamp());
         if (TracingAgent.IS_PRESENT) forwardTraced(raw, record);
         else forward(record);
+        inProcess.setRelease(PendingRecords.NONE);
         advance();
     }
 

@@ -40,6 +40,9 @@ public final class StreamTask {
     private final long idleMsMax;
     final TaskOutput output;
     final CurrentRecord now = new CurrentRecord();
+    final PendingRecords pending = new PendingRecords();
+    /// The name of the processor whose `init` is running; null if there is none.
+    String initializing;
     final TaskMeters meters;
     final Map<String, Long> notes = new HashMap<>();
     final Punctuations punctuations = new Punctuations(this);
@@ -183,8 +186,8 @@ public final class StreamTask {
     /// @param filling null if they are complete
     public Map<TopicPartition, OffsetAndMetadata> told(Filling filling, long wallMs) {
         Map<TopicPartition, OffsetAndMetadata> told = new HashMap<>();
-        resumed.forEach((input, at) -> told.put(input, new OffsetAndMetadata(at.offset(), filling == null
-                ? Filling.without(at.metadata()) : filling.noted(at.metadata(), wallMs))));
+        resumed.forEach((input, at) -> told.put(input, new OffsetAndMetadata(at.offset(), at.leaderEpoch(),
+                filling == null ? Filling.without(at.metadata()) : filling.noted(at.metadata(), wallMs))));
         return told;
     }
 
@@ -204,8 +207,10 @@ public final class StreamTask {
             open(partition, sub.sources().get(partition.topic()));
         }
         for (TaskStep step : steps) {
+            initializing = step.name;
             if (step instanceof ProcessorStep work) work.init();
         }
+        initializing = null;
     }
 
     private void open(TopicPartition partition, TopologyNode.Source source) {
@@ -276,6 +281,11 @@ public final class StreamTask {
     /// Tells the next offset the consumer will read.
     public void position(TopicPartition partition, long next) {
         byPartition.get(partition).position(next);
+    }
+
+    /// Tells the leader epoch of the consumer's position, which no record tells if a transaction marker came last.
+    public void learnEpoch(TopicPartition partition, OffsetAndMetadata position) {
+        byPartition.get(partition).learnEpoch(position);
     }
 
     /// Processes the record with the smallest timestamp, unless an empty partition may yet have a
@@ -388,7 +398,7 @@ public final class StreamTask {
         for (PartitionInput inlet : inlets) {
             if (inlet.next() < 0) continue;
             String text = new CommittedText(inlet.partitionTimeMs(), notes).write();
-            offsets.put(inlet.partition, new OffsetAndMetadata(inlet.next(), text));
+            offsets.put(inlet.partition, new OffsetAndMetadata(inlet.next(), inlet.nextEpoch(), text));
         }
         return offsets;
     }

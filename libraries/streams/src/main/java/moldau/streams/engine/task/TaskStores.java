@@ -24,6 +24,7 @@ import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.store.CheckpointFiles;
 import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.engine.store.CorruptStoreException;
+import moldau.streams.engine.store.HeldOffsets;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
@@ -445,6 +446,21 @@ final class TaskStores implements StoreContext {
     public boolean isBoundBy(String store, String topic, int partition) {
         return task.isGlobal()
                 ? sub.sourceTopicsOf(store).contains(topic) : StoreContext.super.isBoundBy(store, topic, partition);
+    }
+
+    @Override
+    public boolean hasPending(String store, boolean skipsCache, TopicPartition input, long offset) {
+        return task.pending.hasAnyUpTo(store, skipsCache, input, offset);
+    }
+
+    @Override
+    public HeldOffsets heldOffsets(String store) {
+        return task.pending.cache(store);
+    }
+
+    @Override
+    public void forwardsThroughCache(String store) {
+        if (task.initializing != null) task.pending.forwardsThroughCache(sub, task.initializing, store);
     }
 
     @Override

@@ -40,7 +40,7 @@ final class OneStore {
     }
 
     static List<SnapshotSource.OpenStore> open(StreamTask task) {
-        return List.of(new SnapshotSource.OpenStore("s", task.files().get("s"), CHANGELOG, "id"));
+        return List.of(new SnapshotSource.OpenStore("s", task.files().get("s"), CHANGELOG, "id", 7));
     }
 
     /// Of a thousand bytes.

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +168,16 @@ class SnapshotLineTest {
     }
 
     @Test
+    void anOfferHasLeaderEpochsUnlessAnOlderReleaseWroteIt() throws IOException {
+        var offer = new SnapshotOffer(List.of(new SnapshotOffer.Store("s", "s", "id", 9, 7, List.of())));
+        byte[] bytes = offer.write();
+
+        assertEquals(offer, SnapshotOffer.read(bytes));
+        assertEquals(List.of(new SnapshotOffer.Store("s", "s", "id", 9, -1, List.of())),
+                SnapshotOffer.read(Arrays.copyOf(bytes, bytes.length - Integer.BYTES)).stores());
+    }
+
+    @Test
     void idleConnectionsDoNotKeepAMemberOut() throws Exception {
         List<Socket> idle = new ArrayList<>();
         try {
@@ -275,7 +286,7 @@ class SnapshotLineTest {
     void anOfferNamesNoFileOutsideOfItsStore() {
         for (String path : List.of("../x", "/x", "a/../../x", "")) {
             var offer = new SnapshotOffer(List.of(
-                    new SnapshotOffer.Store("s", "s", "id", 0, List.of(new SnapshotOffer.File(path, 1)))));
+                    new SnapshotOffer.Store("s", "s", "id", 0, 0, List.of(new SnapshotOffer.File(path, 1)))));
             assertThrows(IOException.class, () -> SnapshotOffer.read(offer.write()), path);
         }
     }

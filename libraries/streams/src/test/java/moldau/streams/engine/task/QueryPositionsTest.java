@@ -143,6 +143,42 @@ class QueryPositionsTest {
     }
 
     @Test
+    void aRecordThatIsPartlyAppliedHasNotReachedItsBound() {
+        var between = new ArrayList<QueryResult<?>>();
+        builder.<String, String>stream("in").flatMapValues(value -> List.of("-1", value)).peek((_, value) -> {
+            if (!value.equals("1")) return;
+            for (long each : List.of(0L, 1L)) between.add(ask(PositionBound.at(position(each))));
+        }).toTable(Materialized.as(STORE));
+        task = bench.task(builder.build());
+        task.activate(0);
+        process(0);
+        process(1);
+
+        assertTrue(between.getFirst().isSuccess());
+        assertEquals(FailureReason.NOT_UP_TO_BOUND, between.getLast().getFailureReason());
+        assertAt(1, ask(PositionBound.at(position(1))));
+    }
+
+    @Test
+    void aRecordThatWaitsInAnEarlierCacheHasNotReachedItsBound() {
+        var input = builder.<String, String>stream("in");
+        input.filter((key, _) -> key.equals("k")).toTable(Materialized.as("earlier")).toStream()
+                .merge(input.filterNot((key, _) -> key.equals("k"))).toTable(Materialized.as(STORE));
+        task = bench.task(builder.build());
+        task.activate(0);
+        process(0);
+        bench.add(task, "in", "overtakes", "1", 0);
+        task.process(0);
+
+        assertNotReached(0);
+        assertNotReached(1);
+        assertAt(0, task.stateStores().get("earlier")
+                .query(query, PositionBound.at(position(0)), new QueryConfig(false)));
+        commit();
+        assertEquals(0, valueOf(ask(PositionBound.at(position(1))).getResult()));
+    }
+
+    @Test
     void theTaskGoesOnWhileAQueryDeserializes() {
         var pause = new AtomicReference<Runnable>(() -> {});
         Serde<String> slow = Serdes.serdeFrom(Serdes.String().serializer(), (_, bytes) -> {

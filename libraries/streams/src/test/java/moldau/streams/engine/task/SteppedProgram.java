@@ -63,7 +63,7 @@ final class SteppedProgram {
             commit(bench, task);
             commit(bench, task);
             List<SnapshotSource.OpenStore> stores = task.changelogs().stream().map(each -> new SnapshotSource.OpenStore(
-                    each.store(), task.files().get(each.store()), each.changelog(), "id")).toList();
+                    each.store(), task.files().get(each.store()), each.changelog(), "id", 0)).toList();
             archive.add(TASK, stores, new SnapshotFolder(root.resolve(FIRST)), nowMs);
             // The second snapshot takes the place of stores that are there.
             if (round > 0) install(archive, archive.of(TASK).getFirst(), root.resolve(SECOND));

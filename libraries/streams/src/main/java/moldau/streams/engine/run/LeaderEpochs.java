@@ -1,0 +1,85 @@
+package moldau.streams.engine.run;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.OffsetForLeaderEpochRequest;
+import moldau.wire.message.OffsetForLeaderEpochResponse;
+
+/// Asks the leaders of partitions about their epochs (KIP-320). The methods block.
+record LeaderEpochs(Admin admin) {
+    static final int UNKNOWN = -1;
+    private static final int CONSUMER = -1;
+
+    /// The last offset that a store has, and a leader epoch whose log had it.
+    record Mark(long offset, int epoch) {}
+
+    Map<TopicPartition, Integer> current(Collection<TopicPartition> partitions) {
+        return partitions.isEmpty() ? Map.of() : epochs(admin.offsets(latest(partitions)));
+    }
+
+    /// As [#current], but leaves out the partitions whose leaders are not available.
+    Map<TopicPartition, Integer> available(Collection<TopicPartition> partitions) {
+        return epochs(admin.offsetsAtOnce(latest(partitions), (byte) 0));
+    }
+
+    private static Map<TopicPartition, Long> latest(Collection<TopicPartition> partitions) {
+        Map<TopicPartition, Long> wanted = new TreeMap<>();
+        for (TopicPartition each : partitions) wanted.put(each, Admin.LATEST);
+        return wanted;
+    }
+
+    private static Map<TopicPartition, Integer> epochs(Map<TopicPartition, Admin.Position> ends) {
+        Map<TopicPartition, Integer> epochs = new TreeMap<>();
+        ends.forEach((partition, end) -> epochs.put(partition, end.leaderEpoch()));
+        return epochs;
+    }
+
+    /// As [#hasLost(TopicPartition, Mark)], but asks only if the leader has changed since the mark.
+    boolean hasLost(TopicPartition partition, Mark mark, int currentEpoch) {
+        return mark.epoch != currentEpoch && hasLost(partition, mark);
+    }
+
+    /// Whether the mark's epoch ends before its offset. False if the leader cannot tell.
+    boolean hasLost(TopicPartition partition, Mark mark) {
+        if (mark.offset < 0 || mark.epoch < 0) return false;
+        Links links = admin.links();
+        long beganMs = links.nowMs();
+        while (true) {
+            try {
+                long end = endOf(partition, mark.epoch);
+                return end >= 0 && end <= mark.offset;
+            } catch (Refused | Unreachable failure) {
+                short code = failure instanceof Refused refused ? refused.code() : Errors.NETWORK_EXCEPTION;
+                if (code == Errors.UNSUPPORTED_VERSION) return false;
+                if (!Errors.retriable(code)) throw failure;
+                if (links.nowMs() - beganMs > links.timeoutMs() || !links.pauseForNews(beganMs)) {
+                    throw new Unreachable(partition + " could not be checked for truncation: " + failure.getMessage());
+                }
+            }
+        }
+    }
+
+    private long endOf(TopicPartition partition, int epoch) {
+        var leader = Optional.ofNullable(admin.topic(partition.topic())).stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(each -> each.partitionIndex() == partition.partition() && each.leaderId() >= 0).findAny()
+                .orElseThrow(() -> new Unreachable("it has no leader"));
+        var row = new OffsetForLeaderEpochRequest.Partition(partition.partition(), leader.leaderEpoch(), epoch);
+        var request = new OffsetForLeaderEpochRequest(
+                CONSUMER, List.of(new OffsetForLeaderEpochRequest.Topic(partition.topic(), List.of(row))));
+        Links links = admin.links();
+        var response = (OffsetForLeaderEpochResponse) links.await(links.ask(links.broker(leader.leaderId()), request));
+        var end = response.topics().getFirst().partitions().getFirst();
+        Refused.check(end.errorCode(), "partition " + partition, null);
+        return end.endOffset();
+    }
+}
