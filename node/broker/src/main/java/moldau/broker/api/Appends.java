@@ -9,7 +9,6 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Appended;
 import moldau.log.Origin;
-import moldau.state.cluster.ProducerIdRange;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
@@ -174,7 +173,8 @@ final class Appends {
                     Appended appended = overtakes(part, partition, batch)
                             ? new Appended.OutOfOrder(0, part.stamp().sequence())
                             : partition.append(batch, Origin.CLIENT);
-                    if (appended instanceof Appended.Duplicate same && isOfAnotherProducer(same, batch, yes)) {
+                    if (appended instanceof Appended.Duplicate same && SharedProducerIds.isOfAnotherProducer(
+                            partition, same, new Batch().wrap(batch.slice(yes.position(), yes.size())))) {
                         part.refuse(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, "a producer of another cluster has this id");
                     } else {
                         outcome(part, partition, appended, bytes);
@@ -187,15 +187,6 @@ final class Appends {
                 if (yes.rebuilt()) shard.writeGathered();
             }
         }
-    }
-
-    /// A producer that follows a mirror keeps its id, which one of this cluster may have got before the first mirror. A
-    /// retry has the timestamps of its original, so a batch with others is new and must not be dropped as a duplicate.
-    private boolean isOfAnotherProducer(Appended.Duplicate same, ByteBuffer buffer, Validated.Accepted at) {
-        if (!ProducerIdRange.hasMoved(shard.image())) return false;
-        Batch batch = new Batch().wrap(buffer.slice(at.position(), at.size()));
-        return ProducerIdRange.mayCollide(shard.image(), batch.producerId()) && !batch.isTransactional()
-                && !batch.isAppendTime() && batch.maxTimestamp() != same.timestampMs();
     }
 
     /// Whether a producer that the log does not know sends a later batch although its first is known to be missing.

@@ -35,6 +35,8 @@ import moldau.wire.mirror.MirrorReport.Kind;
 import moldau.wire.mirror.TopicMirror;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What teams do around a move, one story in each test, between two simulated clusters of one broker.
 class MirrorMovesTest {
@@ -164,16 +166,19 @@ class MirrorMovesTest {
         assertNotEquals(theirNext, producerId(east), "the broker drops the rest of its block");
     }
 
-    @Test
-    void aRecordOfAProducerWithASharedIdIsNotTakenForADuplicate() {
+    @ParameterizedTest
+    @CsvSource({"CreateTime, producer", "CreateTime, gzip", "LogAppendTime, producer", "LogAppendTime, gzip"})
+    void aRecordOfAProducerWithASharedIdIsNotTakenForADuplicate(String timestamps, String compression) {
         long shared = producerId(east);
-        west.create(ORDERS.topic(), 1, Map.of());
+        west.create(ORDERS.topic(), 1, Map.of("message.timestamp.type", timestamps, "compression.type", compression));
         east.createMirror(west.site, AT_ONCE);
         finish(MirrorPhase.PROMOTING);
 
         assertEquals(Errors.NONE, sendFirst(shared, 1_000, "local"));
         assertEquals(Errors.NONE, sendFirst(shared, 1_000, "local"), "a retry");
         assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, sendFirst(shared, 1_001, "moved"));
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, sendFirst(shared, 1_000, "moved"));
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, sendFirst(shared, 1_001, "local"));
         assertEquals(1, east.offset(ORDERS, -1, false));
     }
 
