@@ -110,12 +110,19 @@ final class MirrorManager {
         boolean isPromoting = mirror.phase() == MirrorPhase.PROMOTING;
         boolean withSettings = shard.clock().nowMs() >= settingsDueMs;
         if (withSettings) settingsDueMs = shard.clock().nowMs() + SETTINGS_MS;
-        return step(SOURCE, _ -> source.refresh(null))
-                .thenCompose(_ -> isUnfinished(SOURCE) ? Steps.done()
-                        : step(TOPICS, said -> topics.copy(mirror, source, withSettings || isPromoting, said)))
-                .thenCompose(_ -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : Steps.done())
-                .thenCompose(_ -> step(GROUPS, said -> groups.copy(mirror, source, said)))
-                .thenCompose(_ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : Steps.done());
+        CompletableFuture<Void> round = step(SOURCE, _ -> source.refresh(null));
+        for (CopyStep each : CopyStep.needed()) round = round.thenCompose(_ -> copy(each, mirror, withSettings));
+        return round.thenCompose(_ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : Steps.done());
+    }
+
+    private CompletableFuture<Void> copy(CopyStep what, MirrorDefinition mirror, boolean withSettings) {
+        boolean withTopicSettings = withSettings || mirror.phase() == MirrorPhase.PROMOTING;
+        return switch (what) {
+            case TOPICS -> isUnfinished(SOURCE) ? Steps.done()
+                    : step(TOPICS, said -> topics.copy(mirror, source, withTopicSettings, said));
+            case ACCESS -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : Steps.done();
+            case GROUPS -> step(GROUPS, said -> groups.copy(mirror, source, said));
+        };
     }
 
     private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
