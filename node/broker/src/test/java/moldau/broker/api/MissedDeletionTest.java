@@ -33,6 +33,8 @@ import moldau.wire.record.RemoveTopicRecord;
 import moldau.wire.record.TopicRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A fenced leader that has missed the deletion of its topic takes no transactional record, because an undelete would
 /// give it the outcome of the producer's previous transaction (I36). The partition's event loop stays behind, while
@@ -53,9 +55,10 @@ class MissedDeletionTest {
             (_, why) -> fail(why));
     private final Local local = new Local(null, null, null, coordinators, null, null, null);
     private boolean isInTouch = true;
+    private boolean isVerifying = true;
     private final Participation participation = new Participation(ofLeader, broker.shards, List.of(local, local),
             new Brokers(new Brokers.Self(SELF, "", null), ofLeader, "txn"),
-            new Participation.Patience(() -> true, 20, 100), () -> isInTouch);
+            new Participation.Patience(() -> isVerifying, 20, 100), () -> isInTouch);
     private final List<Short> verdicts = new ArrayList<>();
 
     @BeforeEach
@@ -97,7 +100,21 @@ class MissedDeletionTest {
     }
 
     @Test
-    void aLeaderIsRefusedWhenAnotherTopicHasTakenTheName() {
+    void withoutVerificationOnlyALeaderThatMayBeFencedAsksTheCoordinator() {
+        isVerifying = false;
+        var unknown = new Participation.Writer("other", PRODUCER + 1, (short) 0, false);
+
+        run(ofLeader, () -> participation.ask(partition, unknown, verdicts::add));
+        isInTouch = false;
+        run(ofLeader, () -> participation.ask(partition, unknown, verdicts::add));
+
+        assertEquals(List.of(Errors.NONE, Errors.INVALID_PRODUCER_ID_MAPPING), verdicts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderIsRefusedWhenAnotherTopicHasTakenTheName(boolean verifies) {
+        isVerifying = verifies;
         var namesake = new Uuid(4, 4);
         broker.metadata.apply(new RemoveTopicRecord(TOPIC));
         broker.metadata.apply(new TopicRecord("orders", namesake));
@@ -106,8 +123,10 @@ class MissedDeletionTest {
         assertRefusedOnceTheCoordinatorKnows();
     }
 
-    @Test
-    void aLeaderFromBeforeTheDeletionIsRefusedAfterAnUndelete() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLeaderFromBeforeTheDeletionIsRefusedAfterAnUndelete(boolean verifies) {
+        isVerifying = verifies;
         broker.metadata.apply(PartitionRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(index)
                 .withReplicas(List.of(SELF)).withIsr(List.of(SELF)).withLeader(SELF).withLeaderEpoch(1)
                 .withPartitionEpoch(1).withDirectories(List.of(new Uuid(1, 1))));
