@@ -316,9 +316,9 @@ public final class Restore {
     private void reserveSchemaIds(Job job, long end) {
         atLeader(job, partition -> {
             long start = admin.offsets(List.of(job.name), Admin.EARLIEST).get(job.name);
-            Batch reservation = ReservedIds.afterRestore(
+            Batch reservation = new ReservedIds(job.topicId.toString()).afterRestore(
                     new StoredBatches(admin, job.name, job.topicId).between(start, end), admin.links().wallMs());
-            if (reservation != null) partition.append(reservation);
+            partition.append(reservation);
             return null;
         });
     }

@@ -25,6 +25,7 @@ public final class SchemaImport {
     private final RegistryClient source;
     private final Destination here;
     private final Predicate<String> follows;
+    private final ReservedIds reserved;
 
     /// Where the changes go.
     private interface Destination {
@@ -66,10 +67,11 @@ public final class SchemaImport {
         }
     }
 
-    private SchemaImport(Registry source, Destination here, Predicate<String> follows) {
+    private SchemaImport(Registry source, Destination here, Predicate<String> follows, String clusterId) {
         this.source = new RegistryClient(source);
         this.here = here;
         this.follows = follows;
+        this.reserved = new ReservedIds(clusterId);
     }
 
     /// @param follows whether a subject that exists here, or [SubjectNames#ALL], gets the source's deletions and level.
@@ -77,7 +79,7 @@ public final class SchemaImport {
     /// @throws RegistryError if the source fails, or if an id or a version means another schema here
     public static void run(Registry source, SchemaStore store, Predicate<String> follows) {
         store.current();
-        new SchemaImport(source, new Stored(store), follows).all();
+        new SchemaImport(source, new Stored(store), follows, store.clusterId()).all();
     }
 
     /// Returns what [#run] would import, and changes nothing.
@@ -89,7 +91,7 @@ public final class SchemaImport {
 
     static List<String> missing(Registry source, Subjects here, Predicate<String> follows) {
         var listed = new Listed(here);
-        new SchemaImport(source, listed, follows).all();
+        new SchemaImport(source, listed, follows, "").all();
         return listed.changes;
     }
 
@@ -133,7 +135,7 @@ public final class SchemaImport {
         }
     }
 
-    private static List<SchemaRecord> records(Subjects now, SubjectVersion wanted) {
+    private List<SchemaRecord> records(Subjects now, SubjectVersion wanted) {
         SubjectVersion here = now.version(wanted.subject(), wanted.version());
         boolean isIdTaken = now.withId(wanted.context(), wanted.id()).stream().anyMatch(it -> !readsAlike(it, wanted));
         if (isIdTaken || here != null && here.id() != wanted.id()) {
@@ -145,7 +147,7 @@ public final class SchemaImport {
         var records = new ArrayList<SchemaRecord>();
         if (!now.contexts().contains(wanted.context())) records.add(SchemaRecord.context(wanted.context()));
         records.add(SchemaRecord.of(wanted));
-        records.addAll(ReservedIds.after(now, wanted));
+        records.addAll(reserved.after(now, wanted));
         return records;
     }
 

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
+import moldau.registry.store.ReservedIds;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
@@ -295,7 +296,7 @@ public final class Candidate {
         // One schema has one id, under whichever subjects of a context it stands.
         int id = subjects.all().filter(each -> each.definition().equals(kept) && each.context().equals(context))
                 .map(SubjectVersion::id).findFirst()
-                .orElseGet(() -> after(subjects.highestIds().getOrDefault(context, 0)));
+                .orElseGet(() -> after(ReservedIds.highest(subjects, context)));
         return new SubjectVersion(subject, next, id, kept, false);
     }
 

@@ -33,6 +33,7 @@ import moldau.wire.mirror.TopicMirror;
 /// once, blocks, and throws [Refused] or [Unreachable] if it gets no good answer.
 final class SchemaLog {
     static final String TOPIC = ConditionalBatch.TOPIC;
+    static final String DURABILITY = "moldau.durability";
 
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     /// For one request, so that a leader that hangs is left for the next one.
@@ -75,7 +76,7 @@ final class SchemaLog {
         checkNoneIsDeleted();
         int replicas = Math.min(REPLICAS, admin.get().describeCluster(true).brokers().size());
         var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
-                "unclean.leader.election.enable", "false", "moldau.durability", "fsync");
+                "unclean.leader.election.enable", "false", DURABILITY, "fsync");
         try {
             admin.get().createTopic(new Admin.NewTopic(TOPIC, 1, (short) replicas, configs), false);
         } catch (Refused e) {
@@ -117,6 +118,13 @@ final class SchemaLog {
             if (e.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw e;
         }
         return -1;
+    }
+
+    /// Whether any topic that this user may describe is mirrored or was promoted.
+    boolean hasMirroredTopics() {
+        List<String> topics = admin.get().topics().stream().map(MetadataResponse.Topic::name).toList();
+        return admin.get().configs(Admin.TOPIC, topics, List.of(TopicMirror.NAME, TopicMirror.PROMOTED_AT)).values()
+                .stream().flatMap(List::stream).anyMatch(each -> each.value() != null && !each.value().isEmpty());
     }
 
     /// @param which [Admin#EARLIEST], or [Admin#LATEST] for the end of what is committed

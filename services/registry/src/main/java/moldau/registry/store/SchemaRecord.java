@@ -32,6 +32,20 @@ public record SchemaRecord(String key, String value, long timestampMs) {
         this(key, value, UNTIMED);
     }
 
+    /// Whether it stores a version of a subject, and with it an id.
+    boolean isVersion() {
+        return value != null && is(KeyType.SCHEMA);
+    }
+
+    /// Whether it is the empty record that Confluent's registry writes to find the end of the topic.
+    boolean isForeignNoop() {
+        return value == null && is(KeyType.NOOP);
+    }
+
+    private boolean is(KeyType type) {
+        return key.contains("\"keytype\":\"" + type + '"');
+    }
+
     SchemaRecord untimed() {
         return new SchemaRecord(key, value);
     }

@@ -46,6 +46,7 @@ public final class SchemaStore {
     }
 
     private final SchemaLog log;
+    private final OtherRegistry otherRegistry;
     private final Watcher watcher;
     private final ReentrantLock reading = new ReentrantLock();
     private final ReentrantLock writing = new ReentrantLock(true);
@@ -63,6 +64,7 @@ public final class SchemaStore {
 
     public SchemaStore(Supplier<Admin> admin, Watcher watcher) {
         this.log = new SchemaLog(admin);
+        this.otherRegistry = new OtherRegistry(admin);
         this.watcher = watcher;
     }
 
@@ -128,6 +130,7 @@ public final class SchemaStore {
             records.addAll(stretch.records());
             next = stretch.next();
         }
+        otherRegistry.read(records);
         return new SchemaLog.Stretch(records, next);
     }
 
@@ -166,7 +169,8 @@ public final class SchemaStore {
         }
         if (!now.place.topicId().equals(checked)) log.checkKept();
         checked = now.place.topicId();
-        List<SchemaRecord> reserved = ReservedIds.afterPromotion(now.subjects, log.promotedAt(now.place));
+        if (ruling.records().stream().anyMatch(SchemaRecord::isVersion)) otherRegistry.checkStopped();
+        List<SchemaRecord> reserved = reservation(now);
         if (!reserved.isEmpty()) {
             log.append(now.place, now.end, reserved);
             throw new Unreachable("the ids of the mirror's source are being reserved");
@@ -176,6 +180,13 @@ public final class SchemaStore {
         unanswered.removeLast();
         throw new Unreachable(
                 "could not write to " + TOPIC + ": other writers keep changing it, or its replicas are lagging");
+    }
+
+    private List<SchemaRecord> reservation(Read now) {
+        var ids = new ReservedIds(now.place.topicId().toString());
+        List<SchemaRecord> promoted = ids.afterPromotion(now.subjects, log.promotedAt(now.place));
+        boolean isFirst = promoted.isEmpty() && now.subjects.highestIds().isEmpty();
+        return isFirst && log.hasMirroredTopics() ? ids.beforeFirst() : promoted;
     }
 
     private boolean isThere(Read now, Attempt<?> attempt) {

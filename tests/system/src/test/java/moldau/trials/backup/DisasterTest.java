@@ -68,7 +68,7 @@ class DisasterTest {
             assertEquals(before, everything(site));
             List<String> schemas = site.records("_schemas", "read_committed");
             assertEquals(schemasBefore, schemas.subList(0, schemas.size() - 1));
-            assertTrue(schemas.getLast().endsWith("{\"highestIds\":{\".\":10001}}"), schemas::toString);
+            assertTrue(schemas.getLast().matches(".*\\{\"highestIds\":\\{\"\\.\":\\d{7,8},.*"), schemas::toString);
             // The first producer of a new cluster has the id that the first producer of the old one had.
             long end = end(site, "archive", 0);
             site.write("archive", "after the restore");

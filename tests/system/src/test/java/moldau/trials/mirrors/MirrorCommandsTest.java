@@ -213,8 +213,9 @@ class MirrorCommandsTest {
         target.moldau("mirror", "create", "logs", "--from", source.address(), "--topics", "logs").orFail();
         await(() -> "the ACLs", () -> target.moldau("acl", "ls").text().contains("intern"));
         target.moldau("mirror", "promote", "shop", "--still", "0s").orFail();
-        assertEquals(List.of(2, 10_002, 10_003),
-                List.of(register(old, "int"), register(copy, "long"), register(copy, "float")));
+        int first = register(copy, "long");
+        assertTrue(first > 1_000_000, "id " + first);
+        assertEquals(List.of(2, first + 1), List.of(register(old, "int"), register(copy, "float")));
 
         try (Admin admin = source.admin()) {
             admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
@@ -285,7 +286,7 @@ class MirrorCommandsTest {
 
         assertEquals(schema.text(),
                 new RegistryClient(new RemoteRegistry(copy.consoleAddress().orElseThrow())).byGuid(guid).text());
-        assertEquals(10_002, register(copy, "long"));
+        assertTrue(register(copy, "long") > 1_000_000);
     }
 
     @Test

@@ -1,0 +1,48 @@
+package moldau.registry.store;
+
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.wire.Errors;
+
+/// Detects another product's registry that runs on the same `_schemas`. Its writes are not conditional, so it could
+/// give out an id at the same moment as this registry does.
+final class OtherRegistry {
+    /// The default group in which Confluent's registry elects its leader, and that group's protocol type.
+    private static final String GROUP = "schema-registry";
+    private static final String PROTOCOL_TYPE = "sr";
+    /// The source of a setting that the topic itself has, in DescribeConfigs.
+    private static final byte SET_ON_TOPIC = 1;
+
+    private final Supplier<Admin> admin;
+    private volatile boolean hasWritten;
+
+    OtherRegistry(Supplier<Admin> admin) {
+        this.admin = admin;
+    }
+
+    /// Takes records that were read from the topic.
+    void read(List<SchemaRecord> records) {
+        if (records.stream().anyMatch(SchemaRecord::isForeignNoop)) hasWritten = true;
+    }
+
+    /// @throws Refused if such a registry is running, as far as this user may know
+    void checkStopped() {
+        if (!hasUsedTopic() || !hasMembers()) return;
+        throw new Refused(Errors.POLICY_VIOLATION, "topic " + SchemaLog.TOPIC, "another registry is running in group "
+                + GROUP + ", and could give the same id to another schema: stop it, or register the schema there");
+    }
+
+    /// The group does not name its topic. It has another one if Moldau has created this one and is alone in writing it.
+    private boolean hasUsedTopic() {
+        return hasWritten || admin.get().configs(Admin.TOPIC, List.of(SchemaLog.TOPIC), List.of(SchemaLog.DURABILITY))
+                .values().stream().anyMatch(all -> all.stream().noneMatch(it -> it.configSource() == SET_ON_TOPIC));
+    }
+
+    /// Describing the one group would create `__consumer_offsets`, so all are listed.
+    private boolean hasMembers() {
+        return admin.get().groups().list(List.of("Stable", "PreparingRebalance", "CompletingRebalance"), List.of())
+                .stream().anyMatch(each -> each.groupId().equals(GROUP) && each.protocolType().equals(PROTOCOL_TYPE));
+    }
+}
