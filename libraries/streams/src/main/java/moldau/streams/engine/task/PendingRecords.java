@@ -9,7 +9,6 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicLong;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.store.HeldOffsets;
-import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 
@@ -50,7 +49,7 @@ final class PendingRecords {
         }
     }
 
-    /// As [StoreContext#hasPending].
+    /// As [TaskStores#hasPending].
     boolean hasAnyUpTo(String store, boolean skipsCache, TopicPartition input, long offset) {
         long current = inProcess.containsKey(input) ? inProcess.get(input).get() : NONE;
         return current != NONE && current <= offset
