@@ -26,6 +26,7 @@ import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
 import moldau.wire.message.CreateAclsRequest;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -188,7 +189,10 @@ class MirrorComparisonTest {
         target.awaitStatus("prices-0 copying 0 1 1");
         target.moldau("mirror", "pause", "dr").orFail();
         target.awaitStatus("prices-0 paused");
-        await(() -> "the source to compact what is not copied", () -> {
+        try (var producer = source.producer()) {
+            producer.send(new ProducerRecord<>("prices", "deleted", null)).get();
+        }
+        await(() -> "the source to remove the tombstone", () -> {
             source.write("prices", 1, "later");
             return source.records("prices").getFirst().offset() > 1;
         });
