@@ -79,6 +79,7 @@
     <gson.version>2.15.0</gson.version>
     <msgpack.version>0.9.12</msgpack.version>
     <fastcsv.version>4.3.0</fastcsv.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <awssdk.version>2.59.7</awssdk.version>
@@ -227,6 +228,7 @@
       </dependency>
       <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId><version>${msgpack.version}</version></dependency>
       <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
 

@@ -38,6 +38,17 @@ users:
   # These users need no ACLs.
   superUsers: [admin]
 
+apply:
+  # A ConfigMap with a file for `moldau apply`, and with the schemas that it names. The file is applied after each
+  # installation, upgrade and rollback.
+  configMapName: ""
+  file: cluster.yaml
+  # A Secret whose keys the file can name as /etc/moldau/passwords/KEY.
+  secretName: ""
+  # The options --prune and --allow-data-loss.
+  prune: false
+  allowDataLoss: false
+
 external:
   # Gives each broker a LoadBalancer Service, which it advertises as POD.DOMAIN:9094. Needs users.
   domain: ""

@@ -1,10 +1,12 @@
 # The Helm hooks. Before a change, `hook before` moves the replicas off the brokers whose pods are about to go. After
 # it, `hook after` unregisters those brokers, and gives the users of the Secret their passwords. Both call off the
-# removal of brokers that are to have a pod after all, as when a scale-down is rolled back.
+# removal of brokers that are to have a pod after all, as when a scale-down is rolled back. Further arguments are
+# for `moldau apply`, which runs last, so that a wrong file holds up nothing else.
 set -euo pipefail
 shopt -s nullglob
 printf '%s\n' "$ADMIN_PROPERTIES" > /tmp/admin.properties
 admin=(--command-config /tmp/admin.properties)
+apply=("${@:2}")
 servers=$(sed -n 's/^bootstrap.servers=//p' /tmp/admin.properties)
 export KAFKA_OPTS='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
 
@@ -18,12 +20,14 @@ is_any_ready() {
   return 1
 }
 
-# Prints the ids of this release's registered brokers that are to have no pod, the highest first.
-surplus_brokers() {
+# Prints the ids of this release's registered brokers.
+registered_brokers() {
   kafka-cluster.sh list-endpoints --include-fenced-brokers --bootstrap-server "$servers" "${admin[@]}" \
-    | awk '$2 == ENVIRON["SET_NAME"] "-" $1 "." ENVIRON["POD_DOMAIN"] && $1 >= ENVIRON["REPLICAS"] + 0 { print $1 }' \
-    | sort -rn
+    | awk '$2 == ENVIRON["SET_NAME"] "-" $1 "." ENVIRON["POD_DOMAIN"] { print $1 }'
 }
+
+# Prints those that are to have no pod, the highest first.
+surplus_brokers() { registered_brokers | awk '$1 >= ENVIRON["REPLICAS"] + 0' | sort -rn; }
 
 # Prints the ids of the brokers that are being removed.
 removed_brokers() {
@@ -36,6 +40,14 @@ set_users() {
   [ ${#files[@]} -gt 0 ] || return 0
   until is_any_ready; do sleep 1; done
   for file in "${files[@]}"; do moldau user add "${admin[@]}" --password-file "$file" -- "${file##*/}"; done
+}
+
+# New topics are spread only over the brokers that have registered, so this waits for all.
+apply_file() {
+  [ ${#apply[@]} -gt 0 ] || return 0
+  echo "waiting for $REPLICAS brokers before applying ${apply[0]}"
+  until is_any_ready && (($(registered_brokers | wc -l) >= REPLICAS)); do sleep 1; done
+  moldau apply "${apply[@]}" "${admin[@]}"
 }
 
 [ "$1" = before ] || set_users
@@ -51,6 +63,7 @@ if ! is_any_ready || ! surplus=$(surplus_brokers); then
     echo "DNS does not find the Service $SET_NAME, so brokers could go without a drain: let this Job reach DNS" >&2
     exit 1
   fi
+  apply_file
   exit 0
 fi
 
@@ -73,3 +86,5 @@ while true; do
   grep -qE 'partitions are in place|^waiting for' "$said" || break
   surplus=$(surplus_brokers)
 done
+
+apply_file

@@ -4,9 +4,10 @@ ConfigMap can be older than they are, or missing.
 */ -}}
 {{- $name := include "moldau.name" . -}}
 {{- $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-upgrade,post-rollback" -}}
-{{- if .Values.users.secretName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
+{{- if or .Values.users.secretName (.Values.apply).configMapName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
 {{- range $step, $when := $events }}
 {{- with $ }}
+{{- $applies := and (.Values.apply).configMapName (eq $step "after") }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -43,6 +44,15 @@ spec:
               {{- .Files.Get "scripts/hook.sh" | replace "$" "$$" | nindent 14 }}
             - hook
             - {{ $step }}
+            {{- if $applies }}
+            - /etc/moldau/apply/{{ .Values.apply.file | default "cluster.yaml" }}
+            {{- if .Values.apply.prune }}
+            - --prune
+            {{- end }}
+            {{- if .Values.apply.allowDataLoss }}
+            - --allow-data-loss
+            {{- end }}
+            {{- end }}
           env:
             - {name: SET_NAME, value: {{ $name }}}
             - {name: POD_DOMAIN, value: {{ include "moldau.domain" . | quote }}}
@@ -50,6 +60,12 @@ spec:
             - {name: ADMIN_PROPERTIES, value: {{ include "moldau.adminProperties" . | quote }}}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            {{- if $applies }}
+            - {name: apply, mountPath: /etc/moldau/apply, readOnly: true}
+            {{- if .Values.apply.secretName }}
+            - {name: passwords, mountPath: /etc/moldau/passwords, readOnly: true}
+            {{- end }}
+            {{- end }}
             {{- if .Values.tls.secretName }}
             - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
             {{- end }}
@@ -58,6 +74,12 @@ spec:
             {{- end }}
       volumes:
         - {name: tmp, emptyDir: {}}
+        {{- if $applies }}
+        - {name: apply, configMap: {name: {{ quote .Values.apply.configMapName }}}}
+        {{- with .Values.apply.secretName }}
+        - {name: passwords, secret: {secretName: {{ quote . }}}}
+        {{- end }}
+        {{- end }}
         {{- with .Values.tls.secretName }}
         - {name: tls, secret: {secretName: {{ quote . }}, optional: {{ eq $step "before" }}}}
         {{- end }}

@@ -111,7 +111,7 @@ final class GroupInventory {
 
     /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker
     /// lists the groups of a partition that has no leader, or whose leader changes between two answers.
-    private List<ListGroupsResponse.Group> listGroups() {
+    List<ListGroupsResponse.Group> listGroups() {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
             RuntimeException failure;

@@ -88,6 +88,18 @@ public final class Inventory {
         return read(kinds);
     }
 
+    /// Returns the names of all groups.
+    ///
+    /// @throws BackupFailure if some may be missing, because a coordinator has no leader
+    public List<String> groupNames() {
+        return new GroupInventory(admin, notes).listGroups().stream().map(each -> each.groupId()).toList();
+    }
+
+    /// Whether a setting is left out, because it would mean nothing in another cluster.
+    public static boolean isOfThisCluster(String key) {
+        return OF_THIS_CLUSTER.matcher(key).matches();
+    }
+
     /// Returns a topic's replication factor and settings, without its partitions.
     public static Manifest.Topic topic(MetadataResponse.Topic topic, List<DescribeConfigsResponse.Config> configs) {
         int replicas = CarriedSettings.replicationFactor(topic);
@@ -100,7 +112,7 @@ public final class Inventory {
         var own = new TreeMap<String, String>();
         for (DescribeConfigsResponse.Config each : configs) {
             boolean isOwn = each.configSource() == source && each.value() != null;
-            if (isOwn && !OF_THIS_CLUSTER.matcher(each.name()).matches()) own.put(each.name(), each.value());
+            if (isOwn && !isOfThisCluster(each.name())) own.put(each.name(), each.value());
         }
         return own;
     }

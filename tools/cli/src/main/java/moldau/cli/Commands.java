@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.analytics.AnalyticsCommand;
+import moldau.cli.apply.ApplyCommand;
 import moldau.cli.backup.BackupCommand;
 import moldau.cli.backup.RekeyCommand;
 import moldau.cli.backup.RestoreCommand;
@@ -75,6 +76,7 @@ final class Commands {
             "txn ls describe abort",
             "acl ls grant revoke explain",
             "quota ls set rm explain",
+            "apply",
             "cluster up status extensions may-stop kill stop start down",
             "quorum status join leave",
             "broker ls drain remove",
@@ -155,6 +157,7 @@ final class Commands {
             case "doctor" -> DoctorCommand.run(terminal, rest);
             case "acl" -> AclCommand.run(terminal, rest);
             case "quota" -> QuotaCommand.run(terminal, rest);
+            case "apply" -> ApplyCommand.run(terminal, rest);
             case "quorum" -> QuorumCommand.run(terminal, rest);
             case "cluster" -> ClusterCommand.run(terminal, rest);
             case "analytics" -> AnalyticsCommand.run(terminal, rest);

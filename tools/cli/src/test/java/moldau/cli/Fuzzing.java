@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
+import moldau.cli.apply.ClusterFileFuzz;
 import moldau.cli.kafka.FilesFuzz;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -19,6 +20,7 @@ public final class Fuzzing {
             .add(Decoder.ofText("command-line", Fuzzing::commandLine, "-n 10 --set a=b --list x",
                     "--max=3 -- --list").checked())
             .add(Decoder.ofText("duration", Durations::msOrNone, "500ms", "999999999999w").checked())
+            .add(ClusterFileFuzz.YAML)
             .add(EventsFuzz.SPAN)
             .add(EventsFuzz.FORMAT)
             .add(EventsFuzz.CUT)

@@ -157,7 +157,7 @@ class HelpTest {
     /// The example's words, with this test's node and directory.
     private List<String> confined(String line, String address) {
         List<String> words = words(line.replace("localhost:9092", address));
-        words.replaceAll(word -> word.matches("src|.*\\.(avsc|json|log|properties)")
+        words.replaceAll(word -> word.matches("src|.*\\.(avsc|json|log|properties|yaml)")
                 ? directory.resolve(word).toString() : word);
         if (line.startsWith("moldau") && !line.startsWith("moldau help") && help(words).contains("--brokers")) {
             words.addAll(List.of("-b", address));
@@ -167,6 +167,7 @@ class HelpTest {
 
     private void writeFiles() throws IOException {
         Files.createDirectories(directory.resolve("src"));
+        Files.writeString(directory.resolve("cluster.yaml"), "topics: {payments: {partitions: 3}}");
         Files.writeString(directory.resolve("order.avsc"), """
                 {"type": "record", "name": "Order", "fields": [{"name": "total", "type": "long"}]}""");
         Files.writeString(directory.resolve("offsets.json"), """

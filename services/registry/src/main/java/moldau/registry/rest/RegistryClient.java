@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -131,6 +132,21 @@ public final class RegistryClient {
     public String level(String scope) {
         return ask("GET", "/config" + below(scope) + "?defaultToGlobal=true", null,
                 answer -> JsonFields.of(answer).text(SubjectSettings.LEVEL));
+    }
+
+    /// Whether this process reads and writes the cluster's topic of schemas itself.
+    public boolean isLocal() {
+        return registry instanceof LocalRegistry;
+    }
+
+    /// Returns the config of a scope, unless it only inherits one.
+    public Optional<Map<String, Object>> config(String scope) {
+        try {
+            return Optional.of(ask("GET", "/config" + below(scope), null, answer -> JsonFields.of(answer).all()));
+        } catch (RegistryError e) {
+            if (e.status() == RegistryError.NO_PATH) return Optional.empty();
+            throw e;
+        }
     }
 
     /// @param level null for that of the wider scope

@@ -22,7 +22,7 @@ public enum CompatibilityLevel {
         return name().startsWith("FORWARD") || name().startsWith("FULL");
     }
 
-    boolean isTransitive() {
+    public boolean isTransitive() {
         return name().endsWith("TRANSITIVE");
     }
 }

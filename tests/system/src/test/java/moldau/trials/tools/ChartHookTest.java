@@ -58,6 +58,22 @@ class ChartHookTest {
     }
 
     @Test
+    void theJobAfterAnInstallationAppliesTheFileWhenAllBrokersHaveRegistered() throws Exception {
+        String starting = """
+                set -- after cluster.yaml --prune
+                timeout() { :; }
+                kafka-configs.sh() { :; }
+                last=0
+                sleep() { last=$((last + 1)); }
+                kafka-cluster.sh() { for each in $(seq 0 $last); do echo "$each moldau-$each.pods 9091"; done; }
+                """;
+        runHook(0, starting + "moldau() { echo \"$last $*\" >> applied; }\n", "");
+        assertEquals("3 apply cluster.yaml --prune --command-config ./admin.properties\n",
+                Files.readString(dir.resolve("applied")));
+        runHook(1, starting + "moldau() { return 1; }\n", "");
+    }
+
+    @Test
     void aRemovalThatIsRefusedStopsTheUpgrade() throws Exception {
         runHook(1, "return 1");
     }

@@ -107,11 +107,11 @@ public final class Rules {
     }
 
     /// With an asterisk behind what names begin with.
-    static String name(Acl acl) {
+    public static String name(Acl acl) {
         return acl.resourceName() + (acl.patternType() == PatternType.PREFIXED.code() ? "*" : "");
     }
 
-    static String word(Enum<?> constant) {
+    public static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -122,7 +122,7 @@ public final class Rules {
         return find(AclOperation.values(), text, AclOperation.UNKNOWN);
     }
 
-    static ResourceType resourceType(String text) {
+    public static ResourceType resourceType(String text) {
         return find(ResourceType.values(), text, ResourceType.UNKNOWN);
     }
 

@@ -21,7 +21,7 @@ import moldau.registry.rule.Candidate;
 import moldau.registry.store.SchemaDefinition;
 
 /// A schema as a command is given it: a file as editors save them, and options for what the file does not say.
-final class SchemaSource {
+public final class SchemaSource {
     private static final int BYTES_MAX = 4 << 20;
 
     private SchemaSource() {}
@@ -56,7 +56,8 @@ final class SchemaSource {
         }
     }
 
-    private static SchemaType typeOf(String file, String text) {
+    /// Detects a schema's type from its file's name or its text.
+    public static SchemaType typeOf(String file, String text) {
         String name = file.toLowerCase(Locale.ROOT);
         if (name.endsWith(".avsc")) return SchemaType.AVRO;
         if (name.endsWith(".proto")) return SchemaType.PROTOBUF;

@@ -20,6 +20,7 @@ import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.NewerMetadata;
+import moldau.cli.apply.ApplyAtStart;
 import moldau.cli.local.NodeFile;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
@@ -73,6 +74,7 @@ public final class ServerStart {
                 .value("--join", "host:port", "join the cluster of this node, or restart after joining; with --secure,"
                         + " use the address that `moldau server invite` prints")
                 .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
+                .value("--apply", "file", "apply this YAML file when the broker has started, as `moldau apply` does")
                 .flag("--format", "format empty log directories with the cluster id in the variable CLUSTER_ID");
     }
 
@@ -94,12 +96,15 @@ public final class ServerStart {
         Map<String, String> undelete = isDevelopment ? DevelopmentUndelete.defaults(settings) : Map.of();
         if (!undelete.isEmpty()) settings = NodeOptions.read(given, file, environment, undelete);
         if (isMade) warnOfOtherAddress(terminal, given, settings, file);
+        ApplyAtStart apply = given.has("--apply") && settings.isBroker()
+                ? new ApplyAtStart(terminal, given.get("--apply", "")) : null;
         log(environment, !isTold, settings);
         Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"));
         Server server = started.server();
         if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
+        if (apply != null) apply.begin(server, isTold);
         return server;
     }
 
@@ -130,9 +135,10 @@ public final class ServerStart {
         LogProvider.install();
         LogLevels levels = LogLevels.ofProcess();
         if (isQuiet) {
-            // What the balancer moves without a command belongs in every log.
+            // What the node changes without a command belongs in every log.
             levels.obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN",
-                    "KAFKA_LOG4J_LOGGERS", NodeBalancer.class.getName() + "=INFO"));
+                    "KAFKA_LOG4J_LOGGERS",
+                    NodeBalancer.class.getName() + "=INFO," + ApplyAtStart.class.getName() + "=INFO"));
         }
         levels.obey(environment);
         var log = LoggerFactory.getLogger(ServerStart.class);

@@ -19,6 +19,7 @@ public final class Failure extends RuntimeException {
     private final int exit;
     private final String code;
     private final transient List<String[]> hints = new ArrayList<>();
+    private Throwable cause;
 
     private Failure(int exit, String code, String message) {
         super(message, null, false, false);
@@ -56,6 +57,17 @@ public final class Failure extends RuntimeException {
     public Failure hint(String label, String text) {
         hints.add(new String[] {label + ":", text});
         return this;
+    }
+
+    /// Keeps what went wrong, for a caller that may try again.
+    public Failure causedBy(Throwable reason) {
+        cause = reason;
+        return this;
+    }
+
+    @Override
+    public Throwable getCause() {
+        return cause;
     }
 
     public int exit() {

@@ -20,7 +20,7 @@ import moldau.wire.ScramMechanism;
 /// `moldau user add|ls|rm`: who may log in by SCRAM.
 public final class UserCommand {
     /// Twice Kafka's least: a stolen credential is worth less.
-    private static final int ITERATIONS = 8_192;
+    public static final int ITERATIONS = 8_192;
 
     private UserCommand() {}
 

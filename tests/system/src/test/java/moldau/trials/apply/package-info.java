@@ -1,0 +1,2 @@
+/// `moldau apply` with Apache Kafka, and at the start of several nodes.
+package moldau.trials.apply;

@@ -1,0 +1,148 @@
+package moldau.cli.apply;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import moldau.cli.acl.Rules;
+import moldau.client.net.Links;
+import moldau.registry.json.PlainJson;
+import moldau.state.cluster.Acl;
+import moldau.state.cluster.HostRange;
+import moldau.status.AclFlaws;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.AclPermission;
+import moldau.wire.acl.PatternType;
+import moldau.wire.acl.PrincipalName;
+import moldau.wire.acl.ResourceType;
+import moldau.wire.inventory.StateKind;
+
+/// The section `acls`. An entry stands for one ACL for each of its operations.
+final class AclSection implements FileSection {
+    private static final String PRINCIPAL = "principal";
+    private static final String PATTERN = "pattern";
+    private static final String HOST = "host";
+    private static final List<String> PERMISSIONS = List.of("allow", "deny");
+    private static final List<String> RESOURCES =
+            List.of("topic", "group", "cluster", "transactional-id", "delegation-token", "user");
+    private static final List<String> KEYS =
+            Stream.of(List.of(PRINCIPAL, PATTERN, HOST), PERMISSIONS, RESOURCES).flatMap(List::stream).toList();
+    /// ACLs are sent together, because the first one on the cluster could otherwise shut out the sender of the rest.
+    private static final int ACLS_PER_REQUEST = 5_000;
+    private static final Comparator<Acl> ORDER = Comparator.comparing(Acl::principal).thenComparing(Acl::pattern)
+            .thenComparing(Acl::host).thenComparing(Acl::permissionType).thenComparing(Acl::operation);
+
+    private final YamlValue section;
+    private final Map<Acl, YamlValue> acls = new LinkedHashMap<>();
+
+    AclSection(YamlValue section) {
+        this.section = section;
+        for (YamlValue at : section.items()) {
+            String principal = PrincipalName.typed(at.withKeys(KEYS).get(PRINCIPAL).shortText()).toString();
+            Acl.Pattern resource = resource(at);
+            String host = at.find(HOST).map(AclSection::host).orElse(Acl.ANY);
+            YamlValue operations = at.exactlyOne(PERMISSIONS);
+            if (operations.oneOrMore().isEmpty()) throw operations.problem("the list of operations is empty");
+            byte permission = AclPermission.valueOf(operations.name().toUpperCase(Locale.ROOT)).code();
+            for (YamlValue each : operations.oneOrMore()) {
+                acls.putIfAbsent(new Acl(resource.resourceType(), resource.name(), resource.patternType(), principal,
+                        host, operation(each).code(), permission), at);
+            }
+        }
+    }
+
+    private static Acl.Pattern resource(YamlValue entry) {
+        YamlValue at = entry.exactlyOne(RESOURCES);
+        ResourceType type = Rules.resourceType(at.name());
+        String name = at.shortText();
+        if (name.isEmpty()) throw at.problem("the name is empty; '*' matches all");
+        if (type == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {
+            throw at.problem("in an ACL, every cluster has the name " + ResourceType.CLUSTER_NAME);
+        }
+        Optional<PatternType> stated =
+                entry.find(PATTERN).map(it -> it.oneOf(List.of(PatternType.LITERAL, PatternType.PREFIXED)));
+        return stated.isEmpty() && looksLikePrefix(name)
+                ? new Acl.Pattern(type.code(), PatternType.PREFIXED.code(), name.substring(0, name.length() - 1))
+                : new Acl.Pattern(type.code(), stated.orElse(PatternType.LITERAL).code(), name);
+    }
+
+    private static boolean looksLikePrefix(String name) {
+        return name.length() > 1 && name.endsWith("*");
+    }
+
+    private static String host(YamlValue at) {
+        String host = at.shortText();
+        if (!host.isEmpty() && (!host.contains("/") || HostRange.of(host) != null)) return host;
+        throw at.problem("host takes an IP address or a network such as 10.0.0.0/8, not '" + host + "'");
+    }
+
+    private static AclOperation operation(YamlValue at) {
+        AclOperation operation = Rules.operation(at.text());
+        if (operation != AclOperation.UNKNOWN && operation != AclOperation.ANY) return operation;
+        throw at.problem("'" + at.text() + "' is not an ACL operation; write a list such as [read, write, describe]");
+    }
+
+    @Override
+    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+        Links links = cluster.admin().links();
+        Set<Acl> existing = read(cluster);
+        List<Acl> missing = acls.keySet().stream().filter(each -> !existing.contains(each)).toList();
+        if (!missing.isEmpty() && !Rules.areObeyed(links)) {
+            throw section.problem("the cluster takes no ACLs, because its nodes have no authorizer.class.name");
+        }
+        AclFlaws flaws = AclFlaws.of(cluster.admin());
+        for (Acl each : missing) {
+            flaws.find(each.principal(), each.host()).ifPresent(flaw -> {
+                if (flaw.isCertain()) throw acls.get(each).problem(flaw.text());
+                cluster.warnings().accept("line " + acls.get(each).line() + ": " + flaw.text());
+            });
+        }
+        List<Acl> surplus = existing.stream().filter(each -> prunes && !acls.containsKey(each)).toList();
+        // New ACLs come first, so that a client whose ACL is replaced is never without one.
+        return Stream.concat(steps("+", missing, some -> Rules.add(links, some)),
+                        steps("-", surplus, some -> Rules.remove(links, some.stream().map(Rules::only).toList())))
+                .map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
+    }
+
+    private Stream<PlannedChange> steps(String sign, List<Acl> all, Consumer<List<Acl>> request) {
+        return all.stream().gather(Gatherers.windowFixed(ACLS_PER_REQUEST)).map(some -> PlannedChange.of(section,
+                some.stream().map(each -> sign + " ACL: " + Rules.text(each)).toList(), () -> request.accept(some)));
+    }
+
+    private static Set<Acl> read(TargetCluster cluster) {
+        return cluster.read(StateKind.ACLS).acls().stream()
+                .map(it -> new Acl((byte) it.resourceType(), it.resourceName(), (byte) it.patternType(),
+                        it.principal(), it.host(), (byte) it.operation(), (byte) it.permission()))
+                .collect(Collectors.toCollection(() -> new TreeSet<>(ORDER)));
+    }
+
+    static Object export(TargetCluster cluster) {
+        Map<List<?>, List<Acl>> entries = read(cluster).stream().collect(Collectors.groupingBy(
+                each -> List.of(each.principal(), each.pattern(), each.host(), each.permissionType()),
+                LinkedHashMap::new, Collectors.toList()));
+        return entries.values().stream().map(AclSection::entry).toList();
+    }
+
+    /// @param alike differ only in their operation
+    private static Object entry(List<Acl> alike) {
+        Acl first = alike.getFirst();
+        ResourceType type = ResourceType.of(first.resourceType());
+        PatternType pattern = PatternType.of(first.patternType());
+        boolean isSpelledOut = pattern == PatternType.LITERAL ? looksLikePrefix(first.resourceName())
+                : type == ResourceType.CLUSTER;
+        return PlainJson.object(PRINCIPAL, first.principal(),
+                Rules.word(AclPermission.of(first.permissionType())),
+                alike.stream().map(each -> Rules.word(AclOperation.of(each.operation()))).toList(),
+                Rules.word(type), isSpelledOut ? first.resourceName() : Rules.name(first),
+                PATTERN, isSpelledOut ? Rules.word(pattern) : null,
+                HOST, first.host().equals(Acl.ANY) ? null : first.host());
+    }
+}

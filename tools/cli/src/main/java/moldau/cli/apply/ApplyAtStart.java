@@ -1,0 +1,82 @@
+package moldau.cli.apply;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import moldau.broker.config.GroupCoordinatorSettings;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.net.Links;
+import moldau.registry.rest.LocalRegistry;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.store.SchemaStore;
+import moldau.server.Server;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// `moldau server start --apply FILE`: a broker applies a file as a client of its own cluster. Nobody sees the plan
+/// beforehand, so it neither prunes nor deletes data. If the cluster refuses the file, the broker keeps serving.
+public final class ApplyAtStart {
+    private static final Logger LOG = LoggerFactory.getLogger(ApplyAtStart.class);
+    private static final Duration BROKERS_WAIT = Duration.ofMinutes(1);
+    private static final long FIRST_PAUSE_MS = 250;
+    private static final long LONGEST_PAUSE_MS = 30_000;
+
+    private final ClusterFile file;
+
+    /// Reads the file, so that a wrong one stops the node before it starts.
+    public ApplyAtStart(Terminal terminal, String path) {
+        file = ClusterFile.read(terminal, path);
+    }
+
+    /// Returns at once, because the other nodes may only be started when this one is up.
+    ///
+    /// @param expectsOthers false if further brokers are added by hand, so that waiting for them is useless
+    public void begin(Server server, boolean expectsOthers) {
+        int brokers = !expectsOthers ? 1
+                : server.node().settings().settings().get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR);
+        Thread.ofPlatform().name("apply").daemon().start(() -> {
+            Map<String, String> asNode = server.clientSettings();
+            try (var clients = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
+                insist(clients, brokers);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            } catch (Failure e) {
+                LOG.error("Could not apply {}: {}; {}", file.name(), e.getMessage(), String.join("; ", e.hints()));
+            } catch (RuntimeException e) {
+                LOG.error("Could not apply {}", file.name(), e);
+            }
+        });
+    }
+
+    /// @param brokers how many to wait for. The first broker alone would get all partitions, and the only replica of
+    ///     the schemas.
+    private void insist(ClusterClients clients, int brokers) throws InterruptedException {
+        var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
+        var cluster = new TargetCluster(clients, registry, LOG::warn);
+        Links links = clients.admin().links();
+        long deadlineMs = links.nowMs() + BROKERS_WAIT.toMillis();
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+            try {
+                awaitBrokers(links, brokers, deadlineMs);
+                LOG.info("Applied {}: {}", file.name(), new ApplyRun(file, cluster, Set.of(), LOG::info).run());
+                return;
+            } catch (RuntimeException e) {
+                if (!ClusterRefusals.isTemporary(e)) throw e;
+                LOG.warn("Cannot apply {} yet, and will try again: {}", file.name(), e.getMessage());
+            }
+            Thread.sleep(pauseMs);
+        }
+    }
+
+    private void awaitBrokers(Links links, int count, long deadlineMs) throws InterruptedException {
+        BooleanSupplier isWaiting = () -> links.nowMs() < deadlineMs && links.brokers().size() < count;
+        if (isWaiting.getAsBoolean()) {
+            LOG.info("Waiting up to {} s for {} brokers (offsets.topic.replication.factor) before applying {}",
+                    BROKERS_WAIT.toSeconds(), count, file.name());
+        }
+        while (isWaiting.getAsBoolean()) Thread.sleep(FIRST_PAUSE_MS);
+    }
+}

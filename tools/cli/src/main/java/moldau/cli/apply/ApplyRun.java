@@ -1,0 +1,157 @@
+package moldau.cli.apply;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.base.Printable;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.registry.rule.RegistryError;
+import moldau.wire.Errors;
+
+/// Applies a file once: plans, has the cluster validate every step, makes the changes, and reads the result back.
+///
+/// A run keeps no state and takes no lock. One that was interrupted is finished by the next, and runs of the same file
+/// can overlap, because a step that somebody else has already made counts as done.
+final class ApplyRun {
+    static final String DATA_LOSS_FLAG = "--allow-data-loss";
+
+    /// How long a broker may take to show a change that the controller has accepted.
+    private static final long PROPAGATION_MS = 15_000;
+
+    enum Choice { DRY_RUN, PRUNE, ALLOW_DATA_LOSS }
+
+    private final ClusterFile file;
+    private final TargetCluster cluster;
+    private final Set<Choice> choices;
+    private final Consumer<String> out;
+    private final Links links;
+
+    ApplyRun(ClusterFile file, TargetCluster cluster, Set<Choice> choices, Consumer<String> out) {
+        this.file = file;
+        this.cluster = cluster;
+        this.choices = choices;
+        this.out = out;
+        this.links = cluster.admin().links();
+    }
+
+    /// @return a line that sums up the run
+    /// @throws Failure with the cluster's refusal as its cause, if there was one
+    String run() {
+        List<PlannedChange> plan = validatedPlan();
+        if (plan.isEmpty()) return "no changes";
+        plan.forEach(step -> step.lines().forEach(each -> out.accept(Printable.escape(each))));
+        guardData(plan);
+        String count = size(plan) + (size(plan) == 1 ? " change" : " changes");
+        if (choices.contains(Choice.DRY_RUN)) return count + " planned, none made";
+        carryOut(plan);
+        verify();
+        return count + " made";
+    }
+
+    private List<PlannedChange> plan() {
+        return file.sections().stream()
+                .flatMap(each -> each.plan(cluster, choices.contains(Choice.PRUNE)).stream()).toList();
+    }
+
+    private List<PlannedChange> validatedPlan() {
+        long deadlineMs = links.nowMs() + PROPAGATION_MS;
+        while (true) {
+            try {
+                List<PlannedChange> plan = plan();
+                plan.forEach(ApplyRun::validate);
+                return plan;
+            } catch (FileProblem e) {
+                if (!ClusterRefusals.isRace(e.getCause()) || !pause(deadlineMs)) throw e.failure(file.name());
+            }
+        }
+    }
+
+    private static void validate(PlannedChange step) {
+        try {
+            step.check().run();
+        } catch (Refused e) {
+            throw step.problem(e);
+        }
+    }
+
+    private void guardData(List<PlannedChange> plan) {
+        List<String> losses =
+                plan.stream().flatMap(each -> each.losses().stream()).map(each -> each.text(file.name())).toList();
+        if (losses.isEmpty() || choices.contains(Choice.ALLOW_DATA_LOSS)) {
+            losses.forEach(cluster.warnings());
+            return;
+        }
+        Failure failure = Failure.of(Exit.FAILED, "M-2211 WOULD_DELETE_DATA",
+                "the plan can delete data, so nothing was changed");
+        losses.forEach(each -> failure.hint("because", each));
+        throw failure.hint("if you mean it", "run moldau apply with " + DATA_LOSS_FLAG);
+    }
+
+    private void carryOut(List<PlannedChange> plan) {
+        for (int i = 0; i < plan.size(); i++) {
+            try {
+                withinQuota(plan.get(i).action());
+            } catch (Refused | Unreachable | RegistryError e) {
+                // Whether the other change was really the same is verified at the end.
+                if (ClusterRefusals.isRace(e)) continue;
+                throw unfinished(plan.get(i).problem(e).text(file.name()) + " (after " + size(plan.subList(0, i))
+                        + " of " + size(plan) + " changes)").causedBy(e);
+            }
+        }
+    }
+
+    /// A file with many topics can exceed the user's quota of partition changes.
+    private void withinQuota(Runnable action) {
+        long deadlineMs = links.nowMs() + links.timeoutMs();
+        while (true) {
+            try {
+                action.run();
+                return;
+            } catch (Refused e) {
+                if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED || !pause(deadlineMs)) throw e;
+                links.sleep(e.throttleTimeMs());
+            }
+        }
+    }
+
+    private void verify() {
+        long deadlineMs = links.nowMs() + PROPAGATION_MS;
+        while (true) {
+            Failure failure;
+            try {
+                Optional<PlannedChange> left = plan().stream().filter(PlannedChange::isVerifiable).findFirst();
+                if (left.isEmpty()) return;
+                failure = unfinished(left.get().at().problem("the cluster still differs, perhaps because somebody"
+                        + " else is changing it: " + left.get().lines().getFirst()).text(file.name()));
+            } catch (FileProblem e) {
+                failure = unfinished(e.text(file.name()));
+            } catch (Refused | Unreachable | RegistryError e) {
+                String text = "the cluster accepted all changes, but they cannot be read back: " + e.getMessage();
+                // The file may have changed the permissions or the password of this very user.
+                if (ClusterRefusals.isDenial(e)) {
+                    cluster.warnings().accept(text);
+                    return;
+                }
+                failure = unfinished(text).causedBy(e);
+            }
+            if (!pause(deadlineMs)) throw failure;
+        }
+    }
+
+    private boolean pause(long deadlineMs) {
+        return links.nowMs() < deadlineMs && links.pause();
+    }
+
+    private static int size(List<PlannedChange> plan) {
+        return plan.stream().mapToInt(each -> each.lines().size()).sum();
+    }
+
+    private static Failure unfinished(String message) {
+        return Failure.of(Exit.FAILED, "M-2212 PARTLY_APPLIED", message).hint("to finish", "apply the file again");
+    }
+}

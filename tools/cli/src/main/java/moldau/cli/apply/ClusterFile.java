@@ -1,0 +1,86 @@
+package moldau.cli.apply;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.StringJoiner;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.wire.Errors;
+import moldau.wire.inventory.StateKind;
+
+/// A file that says what a cluster should have. It has passed all checks that need no cluster.
+///
+/// @param sections in the order of [StateKind], so ACLs are applied last
+record ClusterFile(String name, List<FileSection> sections) {
+    static final String STANDARD_STREAM = "-";
+
+    private record SectionFormat(String key, BiFunction<YamlValue, FileInputs, FileSection> reader,
+            Function<TargetCluster, Object> exporter) {}
+
+    private static final List<SectionFormat> FORMATS =
+            Stream.of(StateKind.values()).map(ClusterFile::format).filter(Objects::nonNull).toList();
+
+    /// @return null if files do not hold this kind
+    private static SectionFormat format(StateKind kind) {
+        return switch (kind) {
+            case GROUP_SETTINGS -> new SectionFormat("groups", (it, _) -> new GroupSection(it), GroupSection::export);
+            case TOPICS -> new SectionFormat("topics", (it, _) -> new TopicSection(it), TopicSection::export);
+            case SCHEMAS -> new SectionFormat("schemas", SchemaSection::new, SchemaExport::of);
+            case USERS -> new SectionFormat("users", UserSection::new, UserSection::export);
+            case QUOTAS -> new SectionFormat("quotas", (it, _) -> new QuotaSection(it), QuotaSection::export);
+            case ACLS -> new SectionFormat("acls", (it, _) -> new AclSection(it), AclSection::export);
+            // These belong to one cluster's nodes, or come from its use.
+            case BROKER_DEFAULTS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, MIRRORS, NODES, GROUPS,
+                    DELEGATION_TOKENS, DELETED_TOPICS, SESSIONS -> null;
+        };
+    }
+
+    /// @throws Failure if the file cannot be read, or is wrong
+    static ClusterFile read(Terminal terminal, String path) {
+        boolean isInput = path.equals(STANDARD_STREAM);
+        try (InputStream in = isInput ? terminal.in() : Files.newInputStream(Path.of(path))) {
+            return parse(isInput ? "standard input" : path, FileInputs.text(in),
+                    new FileInputs(Path.of(path), terminal.environment()));
+        } catch (NoSuchFileException e) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", FileInputs.reason(e));
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", path + " cannot be read: " + FileInputs.reason(e));
+        }
+    }
+
+    static ClusterFile parse(String name, String text, FileInputs inputs) {
+        try {
+            YamlValue root = YamlReader.read(text).withKeys(FORMATS.stream().map(SectionFormat::key).toList());
+            // A heading with nothing under it counts as absent, so that it prunes nothing.
+            return new ClusterFile(name, FORMATS.stream().flatMap(format -> root.find(format.key).stream()
+                    .filter(each -> !each.isBlank()).map(each -> format.reader.apply(each, inputs))).toList());
+        } catch (FileProblem e) {
+            throw e.failure(name);
+        }
+    }
+
+    /// Clusters with the same state give the same text.
+    static String export(TargetCluster cluster) {
+        var parts = new StringJoiner("\n");
+        for (SectionFormat each : FORMATS) {
+            try {
+                parts.add(YamlWriter.write(Map.of(each.key, each.exporter.apply(cluster))));
+            } catch (Refused e) {
+                if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+                cluster.warnings().accept("the file has no " + each.key + ", because the brokers cannot list them");
+            }
+        }
+        return parts.toString();
+    }
+}

@@ -1,0 +1,40 @@
+package moldau.cli.apply;
+
+import java.util.stream.IntStream;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.registry.rule.RegistryError;
+import moldau.wire.Errors;
+
+/// Tells what kind of refusal a cluster or a registry has given.
+final class ClusterRefusals {
+    private ClusterRefusals() {}
+
+    static boolean isDenial(Throwable refusal) {
+        return refusal instanceof RegistryError it && (it.status() == 401 || it.status() == 403)
+                || hasCode(refusal, Errors.CLUSTER_AUTHORIZATION_FAILED, Errors.TOPIC_AUTHORIZATION_FAILED,
+                        Errors.GROUP_AUTHORIZATION_FAILED, Errors.SASL_AUTHENTICATION_FAILED);
+    }
+
+    /// Whether somebody else may just have made the same change.
+    static boolean isRace(Throwable refusal) {
+        return refusal instanceof RegistryError it && it.code() == RegistryError.SUBJECT_DELETED
+                || hasCode(refusal, Errors.TOPIC_ALREADY_EXISTS, Errors.INVALID_PARTITIONS,
+                        Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.RESOURCE_NOT_FOUND);
+    }
+
+    /// Whether it may pass when more nodes have started.
+    static boolean isTemporary(Throwable refusal) {
+        return switch (refusal) {
+            case Unreachable _ -> true;
+            case Refused it -> Errors.retriable(it.code()) || it.code() == Errors.INVALID_REPLICATION_FACTOR;
+            case RegistryError it -> it.status() >= 500;
+            case null -> false;
+            default -> isTemporary(refusal.getCause());
+        };
+    }
+
+    private static boolean hasCode(Throwable refusal, int... codes) {
+        return refusal instanceof Refused it && IntStream.of(codes).anyMatch(each -> each == it.code());
+    }
+}

@@ -1,0 +1,53 @@
+package moldau.cli.apply;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import moldau.base.settings.SavedText;
+
+/// The files and variables that a file can refer to.
+///
+/// @param file relative paths begin in its directory
+record FileInputs(Path file, Map<String, String> variables) {
+    /// Twice what the schema registry can hold.
+    private static final int BYTES_MAX = 128 << 20;
+
+    /// Reads a text in any usual encoding. A checkout on Windows must not make another schema or password of it.
+    static String text(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(BYTES_MAX + 1);
+        if (bytes.length > BYTES_MAX) throw new IOException("it is larger than " + (BYTES_MAX >> 20) + " MB");
+        return SavedText.of(bytes).replaceAll("\r\n?", "\n");
+    }
+
+    static String reason(Exception e) {
+        return switch (e) {
+            case NoSuchFileException it -> it.getFile() + " does not exist";
+            case AccessDeniedException _ -> "permission denied";
+            default -> e.getMessage();
+        };
+    }
+
+    String read(YamlValue path) {
+        try (InputStream in = Files.newInputStream(file.resolveSibling(path.text()))) {
+            return text(in);
+        } catch (IOException | InvalidPathException e) {
+            throw path.problem(path.text() + " cannot be read: " + reason(e));
+        }
+    }
+
+    String variable(YamlValue name) {
+        if (variables.get(name.text()) instanceof String value) return value;
+        throw name.problem("the variable " + name.text() + " is not set");
+    }
+
+    /// The variables hold passwords.
+    @Override
+    public String toString() {
+        return file.toString();
+    }
+}

@@ -1,0 +1,135 @@
+package moldau.cli.apply;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.backup.ClusterState;
+import moldau.cli.quota.QuotaCommand;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.wire.inventory.StateKind;
+import moldau.wire.message.AlterClientQuotasRequest;
+import moldau.wire.message.AlterClientQuotasResponse;
+
+/// The section `quotas`.
+final class QuotaSection implements FileSection {
+    private static final List<String> ENTITY_TYPES = List.of("user", "client-id", "ip");
+    private static final List<String> LIMITS = List.of("producer_byte_rate", "consumer_byte_rate",
+            "request_percentage", "controller_mutation_rate", "connection_creation_rate");
+    /// Stands for the default entity, as on the command line. An entity of that very name is `{name: '*'}`.
+    private static final String DEFAULT = "*";
+    private static final String NAME = "name";
+
+    private record Declared(YamlValue at, Map<String, Double> limits) {}
+
+    private final YamlValue section;
+    /// By entity, as in [ClusterState.Quota].
+    private final Map<Map<String, String>, Declared> quotas = new LinkedHashMap<>();
+
+    QuotaSection(YamlValue section) {
+        this.section = section;
+        for (YamlValue at : section.items()) {
+            at.withKeys(Stream.concat(ENTITY_TYPES.stream(), LIMITS.stream()).toList());
+            var entity = new TreeMap<String, String>();
+            var limits = new TreeMap<String, Double>();
+            at.entries().forEach((key, value) -> {
+                if (LIMITS.contains(key)) limits.put(key, limit(value));
+                else entity.put(key, name(value));
+            });
+            if (entity.isEmpty()) throw at.problem("a quota needs the key " + String.join(" or ", ENTITY_TYPES));
+            if (quotas.put(entity, new Declared(at, limits)) instanceof Declared first) {
+                throw at.problem("the quota of " + text(entity) + " is already in line " + first.at.line());
+            }
+        }
+    }
+
+    private static String name(YamlValue value) {
+        if (value.isMap()) return value.withKeys(List.of(NAME)).get(NAME).shortText();
+        return value.text().equals(DEFAULT) ? null : value.shortText();
+    }
+
+    private static double limit(YamlValue value) {
+        String text = value.numeral();
+        boolean isBytes = value.name().endsWith("byte_rate");
+        double limit = text.matches("\\d+(\\.\\d+)?") ? Double.parseDouble(text)
+                : isBytes ? QuotaCommand.bytesPerSecond(text) : -1;
+        if (limit > 0 && Double.isFinite(limit)) return limit;
+        throw value.problem(value.name() + " takes a number above 0" + (isBytes ? " or a size such as 10MB" : "")
+                + ", not '" + text + "'");
+    }
+
+    @Override
+    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+        var existing = new LinkedHashMap<Map<String, String>, Map<String, Double>>();
+        read(cluster).forEach(each -> existing.put(each.entity(), each.limits()));
+        var wanted = new LinkedHashMap<>(quotas);
+        if (prunes) existing.keySet().forEach(each -> wanted.putIfAbsent(each, new Declared(section, Map.of())));
+        var plan = new ArrayList<PlannedChange>();
+        wanted.forEach((entity, it) -> {
+            Map<String, Double> now = existing.getOrDefault(entity, Map.of());
+            if (!now.equals(it.limits)) plan.add(change(cluster.admin(), entity, now, it));
+        });
+        return plan;
+    }
+
+    private static PlannedChange change(
+            Admin admin, Map<String, String> entity, Map<String, Double> now, Declared wanted) {
+        var lines = new ArrayList<String>();
+        var operations = new ArrayList<AlterClientQuotasRequest.Operation>();
+        String subject = "quota of " + text(entity);
+        wanted.limits.forEach((key, limit) -> {
+            if (limit.equals(now.get(key))) return;
+            String before = now.containsKey(key) ? exact(now.get(key)).toPlainString() + " -> " : "";
+            lines.add((before.isEmpty() ? "+ " : "~ ") + subject + ": " + key + " " + before
+                    + exact(limit).toPlainString());
+            operations.add(new AlterClientQuotasRequest.Operation(key, limit, false));
+        });
+        for (String key : now.keySet()) {
+            if (wanted.limits.containsKey(key)) continue;
+            lines.add("- " + subject + ": " + key);
+            operations.add(new AlterClientQuotasRequest.Operation(key, 0, true));
+        }
+        var entry = new AlterClientQuotasRequest.Entry(entity.entrySet().stream()
+                .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList(), operations);
+        return PlannedChange.validated(wanted.at, lines, validateOnly -> {
+            var answer = admin.links().askAny(new AlterClientQuotasRequest(List.of(entry), validateOnly),
+                    AlterClientQuotasResponse.class).entries().getFirst();
+            Refused.check(answer.errorCode(), subject, answer.errorMessage());
+        });
+    }
+
+    private static List<ClusterState.Quota> read(TargetCluster cluster) {
+        return cluster.read(StateKind.QUOTAS).quotas().stream()
+                .sorted(Comparator.comparing(each -> text(each.entity()))).toList();
+    }
+
+    static Object export(TargetCluster cluster) {
+        return read(cluster).stream().map(quota -> {
+            Map<String, Object> entry = written(quota.entity());
+            quota.limits().forEach((key, limit) -> entry.put(key, exact(limit)));
+            return entry;
+        }).toList();
+    }
+
+    private static Map<String, Object> written(Map<String, String> entity) {
+        var written = new LinkedHashMap<String, Object>();
+        new TreeMap<>(entity).reversed().forEach((type, name) ->
+                written.put(type, name == null ? DEFAULT : name.equals(DEFAULT) ? Map.of(NAME, name) : name));
+        return written;
+    }
+
+    private static String text(Map<String, String> entity) {
+        return written(entity).entrySet().stream().map(each -> each.getKey() + " " + each.getValue())
+                .collect(Collectors.joining(" "));
+    }
+
+    private static BigDecimal exact(double limit) {
+        return BigDecimal.valueOf(Math.min(limit, Double.MAX_VALUE)).stripTrailingZeros();
+    }
+}

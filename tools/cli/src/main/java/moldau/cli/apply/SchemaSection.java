@@ -1,0 +1,58 @@
+package moldau.cli.apply;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.registry.rule.CompatibilityLevel;
+import moldau.registry.store.SubjectNames;
+
+/// The section `schemas`: compatibility levels, and the versions that subjects must have.
+final class SchemaSection implements FileSection {
+    static final String COMPATIBILITY = "compatibility";
+    static final String SUBJECTS = "subjects";
+    static final String VERSIONS = "versions";
+
+    /// A subject, a context or the whole registry.
+    ///
+    /// @param level null to leave it as it is
+    /// @param versions the oldest first
+    record Scope(YamlValue at, CompatibilityLevel level, List<DeclaredSchema> versions) {}
+
+    private final YamlValue section;
+    private final Map<String, Scope> scopes = new LinkedHashMap<>();
+
+    SchemaSection(YamlValue section, FileInputs inputs) {
+        this.section = section.withKeys(List.of(COMPATIBILITY, SUBJECTS));
+        scopes.put(SubjectNames.ALL, scope(section, inputs));
+        section.find(SUBJECTS).map(YamlValue::entries).orElse(Map.of()).forEach((name, at) -> {
+            Scope scope = scope(at.withKeys(List.of(COMPATIBILITY, VERSIONS)), inputs);
+            if (scopes.put(SubjectNames.in(SubjectNames.USUAL_CONTEXT, name), scope) instanceof Scope first) {
+                throw at.problem("this subject is already in line " + first.at.line());
+            }
+        });
+    }
+
+    private static Scope scope(YamlValue at, FileInputs inputs) {
+        CompatibilityLevel level =
+                at.find(COMPATIBILITY).map(it -> it.oneOf(List.of(CompatibilityLevel.values()))).orElse(null);
+        List<DeclaredSchema> versions = at.find(VERSIONS).stream().flatMap(it -> it.items().stream())
+                .map(each -> DeclaredSchema.read(each, inputs)).toList();
+        // The level is lifted for such a version. If the run ends just then, the next must know what to set.
+        if (level == null && versions.stream().anyMatch(DeclaredSchema::isUnchecked)) {
+            throw at.problem("a subject with an unchecked version needs the key " + COMPATIBILITY);
+        }
+        return new Scope(at, level, versions);
+    }
+
+    @Override
+    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+        var rehearsal = new SchemaRehearsal(cluster, scopes);
+        scopes.keySet().forEach(rehearsal::setLevel);
+        scopes.keySet().forEach(rehearsal::registerAll);
+        if (prunes) section.find(SUBJECTS).filter(YamlValue::isMap).ifPresent(rehearsal::deleteUnlisted);
+        if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && cluster.lacksMoldauBrokers()) {
+            throw section.problem("these brokers have no built-in schema registry: name one with --registry");
+        }
+        return rehearsal.plan();
+    }
+}

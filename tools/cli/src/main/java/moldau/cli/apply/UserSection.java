@@ -1,0 +1,129 @@
+package moldau.cli.apply;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.base.settings.Secret;
+import moldau.cli.user.UserCommand;
+import moldau.client.Users;
+import moldau.wire.ScramMechanism;
+import moldau.wire.sasl.Jaas;
+
+/// The section `users`: SCRAM credentials.
+final class UserSection implements FileSection {
+    private static final String PASSWORD = "password";
+    private static final String MECHANISMS = "mechanisms";
+    private static final List<String> SOURCES = List.of("file", "env");
+
+    /// @param password null to keep the one that the user has
+    /// @param mechanisms with their iterations; null to keep those that the user has
+    private record Declared(YamlValue at, Secret password, Map<ScramMechanism, Integer> mechanisms) {}
+
+    private final YamlValue section;
+    private final Map<String, Declared> users = new LinkedHashMap<>();
+
+    UserSection(YamlValue section, FileInputs inputs) {
+        this.section = section;
+        section.entries().forEach((name, at) -> users.put(name, new Declared(at.withKeys(List.of(PASSWORD, MECHANISMS)),
+                at.find(PASSWORD).map(it -> password(it, inputs)).orElse(null),
+                at.find(MECHANISMS).map(UserSection::mechanisms).orElse(null))));
+    }
+
+    private static Secret password(YamlValue at, FileInputs inputs) {
+        if (!at.isMap()) throw at.problem("a password cannot stand in this file: write {file: PATH} or {env: NAME}");
+        YamlValue source = at.withKeys(SOURCES).exactlyOne(SOURCES);
+        String password = source.name().equals("env") ? inputs.variable(source)
+                : inputs.read(source).lines().findFirst().orElse("");
+        if (password.isEmpty()) throw source.problem("the password in " + source.text() + " is empty");
+        return new Secret(password);
+    }
+
+    private static Map<ScramMechanism, Integer> mechanisms(YamlValue at) {
+        List<String> names = Stream.of(ScramMechanism.values()).map(ScramMechanism::saslName).toList();
+        var mechanisms = new TreeMap<ScramMechanism, Integer>();
+        if (at.isMap()) {
+            at.withKeys(names).entries().forEach((name, iterations) -> mechanisms.put(ScramMechanism.of(name),
+                    iterations.integer(ScramMechanism.ITERATIONS_MIN, ScramMechanism.ITERATIONS_MAX)));
+        } else {
+            at.oneOrMore().forEach(it -> mechanisms.put(ScramMechanism.of(it.oneOf(names)), UserCommand.ITERATIONS));
+        }
+        if (mechanisms.isEmpty()) throw at.problem("a user needs at least one mechanism");
+        return mechanisms;
+    }
+
+    @Override
+    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+        Users client = cluster.admin().users();
+        Map<String, Map<ScramMechanism, Integer>> existing = client.describe(List.of());
+        var passwords = new PasswordComparison(cluster);
+        var plan = new ArrayList<PlannedChange>();
+        users.forEach((name, user) -> {
+            Map<ScramMechanism, Integer> now = existing.getOrDefault(name, Map.of());
+            Map<ScramMechanism, Integer> wanted = user.mechanisms != null ? user.mechanisms
+                    : now.isEmpty() ? Map.of(ScramMechanism.SHA_512, UserCommand.ITERATIONS) : now;
+            wanted.forEach((mechanism, iterations) ->
+                    upsertion(client, passwords, user, mechanism, now.get(mechanism), iterations).ifPresent(plan::add));
+            now.keySet().stream().filter(each -> !wanted.containsKey(each))
+                    .forEach(each -> plan.add(removal(cluster, user.at, name, each)));
+        });
+        existing.forEach((name, now) -> {
+            if (!prunes || users.containsKey(name)) return;
+            now.keySet().forEach(each -> plan.add(removal(cluster, section, name, each)));
+        });
+        return plan.stream().map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
+    }
+
+    /// @param before the iterations of the stored credential; null if there is none
+    private static Optional<PlannedChange> upsertion(Users client, PasswordComparison passwords, Declared user,
+            ScramMechanism mechanism, Integer before, int iterations) {
+        String name = user.at.name();
+        String credential = "user " + name + ": " + mechanism.saslName();
+        Function<String, PlannedChange> step = line ->
+                PlannedChange.of(user.at, List.of(line), () -> client.set(name, mechanism, iterations, user.password));
+        if (before == null || before != iterations) {
+            if (user.password == null) {
+                throw user.at.problem("user " + name + " gets a new credential, which needs a password: add"
+                        + " 'password: {file: PATH}' or 'password: {env: NAME}'");
+            }
+            return Optional.of(step.apply(before == null ? "+ " + credential
+                    : "~ " + credential + " iterations " + before + " -> " + iterations));
+        }
+        if (user.password == null) return Optional.empty();
+        return switch (passwords.compare(name, mechanism, user.password)) {
+            case SAME -> Optional.empty();
+            case DIFFERENT -> Optional.of(step.apply("~ " + credential + " password"));
+            case UNKNOWN -> Optional.of(
+                    step.apply("~ " + credential + " password (it cannot be compared, so it is set)").unverifiable());
+        };
+    }
+
+    private static PlannedChange removal(TargetCluster cluster, YamlValue at, String name, ScramMechanism mechanism) {
+        String credential = "the " + mechanism.saslName() + " credential of user " + name;
+        Map<String, String> login = cluster.clients().settings();
+        boolean isOwn = mechanism.saslName().equals(login.get("sasl.mechanism"))
+                && login.get("sasl.jaas.config") instanceof String jaas
+                && name.equals(Jaas.entry(jaas).options().get("username"));
+        if (isOwn) throw at.problem(credential + " is not listed, but this command logs in with it");
+        return PlannedChange.of(at, List.of("- user " + name + ": " + mechanism.saslName()),
+                () -> cluster.admin().users().remove(name, mechanism))
+                .losing(credential + " is not listed, and is deleted");
+    }
+
+    static Object export(TargetCluster cluster) {
+        var exported = new TreeMap<String, Object>();
+        cluster.admin().users().describe(List.of()).forEach((name, mechanisms) -> {
+            var iterations = new TreeMap<String, Integer>();
+            mechanisms.forEach((mechanism, count) -> iterations.put(mechanism.saslName(), count));
+            exported.put(name, Map.of(MECHANISMS, iterations));
+        });
+        if (!exported.isEmpty()) {
+            cluster.warnings().accept("passwords cannot be exported: add them before you create these users elsewhere");
+        }
+        return exported;
+    }
+}

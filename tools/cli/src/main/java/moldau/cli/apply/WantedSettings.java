@@ -1,0 +1,95 @@
+package moldau.cli.apply;
+
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import moldau.base.settings.Setting;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Spelling;
+import moldau.client.Admin;
+
+/// The settings that a file gives one topic or group. All others go back to their defaults.
+final class WantedSettings {
+    static final String KEY = "settings";
+
+    private final SettingsOwner owner;
+    private final YamlValue at;
+    private final Map<String, YamlValue> entries;
+    private final SortedMap<String, String> values;
+
+    /// @param at the entry of the topic or group
+    WantedSettings(SettingsOwner owner, YamlValue at) {
+        this.owner = owner;
+        this.at = at;
+        this.entries = at.find(KEY).map(YamlValue::entries).orElse(Map.of());
+        this.values = owner.comparable(
+                entries.values().stream().collect(Collectors.toMap(YamlValue::name, this::checkedText)));
+    }
+
+    private String checkedText(YamlValue entry) {
+        String key = entry.name();
+        if (SettingsOwner.isAutomatic(key)) throw entry.problem("a file cannot set " + key + ": the cluster does");
+        String text = entry.oneOrMore().stream().map(YamlValue::shortText).collect(Collectors.joining(","));
+        if (key.endsWith(".ms") && text.equals("forever")) text = "-1";
+        if (key.endsWith(".ms") && Durations.msOrNone(text) >= 0) text = Long.toString(Durations.msOrNone(text));
+        if (owner.table.has(key) && owner.table.get(key).read(text) instanceof Setting.Reading.Bad<?> bad) {
+            throw entry.problem(bad.complaint());
+        }
+        if (owner.value(key, text) instanceof Number) entry.numeral();
+        return text;
+    }
+
+    /// The settings of a topic that is to be created.
+    SortedMap<String, String> ofNew() {
+        checkNames(Set.of());
+        return values;
+    }
+
+    /// @param described the names that the cluster knows, which may run another product with further settings
+    private void checkNames(Set<String> described) {
+        for (YamlValue each : entries.values()) {
+            if (owner.table.has(each.name()) || described.contains(each.name())) continue;
+            String nearest = Spelling.to(each.name(), owner.table.all().stream().map(Setting::key).toList());
+            throw each.problem(owner + "s have no setting '" + each.name() + "'"
+                    + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
+        }
+    }
+
+    /// @param own what is set on the topic or group now
+    /// @return empty if that is what the file says
+    Optional<PlannedChange> plan(Admin admin, Map<String, String> own) {
+        SortedMap<String, String> current = owner.comparable(own);
+        if (current.equals(values)) return Optional.empty();
+        var keys = new TreeSet<>(current.keySet());
+        keys.addAll(values.keySet());
+        keys.removeIf(key -> Objects.equals(current.get(key), values.get(key)));
+
+        var effective = new EffectiveSettings(admin, owner, at.name());
+        checkNames(effective.names());
+        var loss = new DataLoss(effective::now,
+                key -> values.containsKey(key) ? values.get(key)
+                        : keys.contains(key) ? effective.afterReset(key) : effective.now(key));
+        var operations = new ArrayList<Admin.ConfigOp>();
+        var lines = new ArrayList<String>();
+        var losses = new ArrayList<FileProblem>();
+        for (String key : keys) {
+            String value = values.get(key);
+            operations.add(new Admin.ConfigOp(key, value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value));
+            String change = owner + " " + at.name() + ": " + key + " " + shown(current.get(key)) + " -> "
+                    + shown(value);
+            lines.add("~ " + change);
+            loss.of(key).ifPresent(how -> losses.add(entries.getOrDefault(key, at).problem(change + " " + how)));
+        }
+        return Optional.of(PlannedChange.validated(at, lines, validateOnly ->
+                admin.alterConfigs(owner.resourceType, at.name(), operations, validateOnly)).losing(losses));
+    }
+
+    private static String shown(String value) {
+        return value == null ? "(default)" : value.isEmpty() ? "''" : value;
+    }
+}
