@@ -9,7 +9,7 @@ import moldau.wire.message.AssignReplicasToDirsRequest;
 ///
 /// The log whose last batch has the highest leader epoch wins, and among those the longest. There is one exception. A
 /// leader commits the records of earlier epochs without writing any of its own, so a replica that led in between can
-/// end with a higher epoch and yet lack them. Such a log is recognized by where it diverges from the others.
+/// end with a higher epoch and yet lack them. Such a log counts only up to where it diverges from the others.
 ///
 /// @param lastLeader -1 if it is not known
 record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker, int lastLeader) {
@@ -32,23 +32,32 @@ record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker,
 
     /// Positive if the log of `broker` is more complete than that of `other`.
     int compare(int broker, int other) {
-        int order = Boolean.compare(hasAbandonedEnd(other), hasAbandonedEnd(broker));
-        // A log has no epoch if retention has emptied it, or if its format is older than Kafka 0.11.
-        if (order == 0 && lastEpoch(broker) >= 0 && lastEpoch(other) >= 0) {
-            order = Integer.compare(lastEpoch(broker), lastEpoch(other));
-        }
-        return order != 0 ? order : Long.compare(endOffset(broker), endOffset(other));
+        int order = compare(broker, validEnd(broker), other, validEnd(other));
+        return order != 0 ? order : compare(broker, endOffset(broker), other, endOffset(other));
     }
 
-    /// Whether the log ends with uncommitted records, in whose place the last leader or a committed log has others.
-    private boolean hasAbandonedEnd(int broker) {
-        if (broker == lastLeader) return false;
+    private int compare(int broker, long end, int other, long otherEnd) {
+        int epoch = epochAt(broker, end - 1);
+        int otherEpoch = epochAt(other, otherEnd - 1);
+        // A log has no epoch if retention has emptied it, or if its format is older than Kafka 0.11.
+        boolean doEpochsDecide = epoch >= 0 && otherEpoch >= 0 && epoch != otherEpoch;
+        return doEpochsDecide ? Integer.compare(epoch, otherEpoch) : Long.compare(end, otherEnd);
+    }
+
+    /// Where the log ends without the uncommitted records in whose place the last leader or a committed log has others.
+    private long validEnd(int broker) {
+        long end = endOffset(broker);
         for (int other : byBroker.keySet()) {
             long fork = fork(broker, other);
-            if (fork < 0 || byBroker.get(broker).highWatermark() > fork) continue;
-            if (other == lastLeader || byBroker.get(other).highWatermark() > fork) return true;
+            if (fork >= 0 && isConfirmed(other, fork) && !isConfirmed(broker, fork)) end = Math.min(end, fork);
         }
-        return false;
+        return end;
+    }
+
+    /// Whether the last leader has this log's record at `offset`, or some replica knows that it is committed.
+    private boolean isConfirmed(int broker, long offset) {
+        return byBroker.keySet().stream().anyMatch(each -> epochAt(each, offset) == epochAt(broker, offset)
+                && (each == lastLeader || byBroker.get(each).highWatermark() > offset));
     }
 
     /// The first offset at which both logs have a record, and of different epochs; -1 if none is known.

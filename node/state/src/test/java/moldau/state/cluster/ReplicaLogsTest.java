@@ -51,4 +51,17 @@ class ReplicaLogsTest {
         assertEquals(2, best(2, log(0, 10, 4, 0), log(0, 10, 4, 0)));
         assertEquals(1, best(2, log(0, 10, 4, 0), log(0, 10, 4, 0).withHasGap(true)));
     }
+
+    @Test
+    void aLogWithAnAbandonedEndStillBeatsOneThatLacksItsCommittedRecords() {
+        var logs = new ReplicaLogs(Map.of(1, log(5, 5, 4, 0), 2, log(10, 30, 4, 0, 5, 10), 3, log(20, 20, 4, 0)), 3);
+        assertEquals(2, logs.best(Ids.of(1, 2)));
+    }
+
+    @Test
+    void aLogWhoseHighWatermarkIsOldBeatsItsOwnPrefix() {
+        var logs = new ReplicaLogs(
+                Map.of(1, log(15, 15, 4, 0, 5, 10), 2, log(0, 30, 4, 0, 5, 10), 3, log(20, 20, 4, 0)), -1);
+        assertEquals(2, logs.best(Ids.of(1, 2, 3)));
+    }
 }
