@@ -28,6 +28,7 @@ final class BatchScan {
     /// Position in the file of the window's first byte.
     private int windowStart;
     private int position;
+    private int previousPosition;
     private int next;
     private boolean broken;
 
@@ -61,6 +62,7 @@ final class BatchScan {
     /// @return false at the end, and where the bytes are no batch or one cut off: see [#isAtEnd]
     boolean next() {
         if (broken || next >= limit) return false;
+        previousPosition = position;
         position = next;
         fill(Batch.HEADER_SIZE);
         int at = position - windowStart;
@@ -87,6 +89,11 @@ final class BatchScan {
     /// Position in the file of [#batch].
     int position() {
         return position;
+    }
+
+    /// Position of the batch before [#batch], or its own if the scan began with it.
+    int previousPosition() {
+        return previousPosition;
     }
 
     /// Position after the whole batches seen.
@@ -135,6 +142,11 @@ final class BatchScan {
         fillAt(position, Batch.HEADER_SIZE);
         batch.wrap(window, 0, window.limit());
         return crc.getValue() == expected;
+    }
+
+    /// Whether the checksum is known to be wrong. That of a large batch in an old format cannot be checked here.
+    boolean isCorrupt() {
+        return (!batch.isLegacy() || load()) && !isIntact();
     }
 
     /// Sees to it that `bytes` from the current position are in the window, or all there are.

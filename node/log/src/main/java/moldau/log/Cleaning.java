@@ -253,6 +253,7 @@ public final class Cleaning {
         if (scan.batch().lastOffset() < firstDirty && !scan.batch().isControl()) return true;
         Batch batch = scan.whole();
         used += batch.size();
+        if (!batch.isIntact()) throw rotten(views.get(at), scan.position());
         boolean discard = transactions.mayDiscard(batch);
         return batch.lastOffset() < firstDirty || discard || batch.isControl() || noteKeys(batch);
     }

@@ -8,6 +8,7 @@ import java.util.List;
 public final class Health {
     private final Log log;
     private int revision;
+    private int repairs;
     private Damage damage;
 
     Health(Log log) {
@@ -47,7 +48,8 @@ public final class Health {
     /// Where an inspection of the batch at `offset` begins, as the index says.
     public Inspection.Place placeOf(long offset) {
         Segment segment = segmentOf(offset);
-        int position = segment.index.positionAtOrBefore(log.bench(), offset);
+        int written = segment == log.segments.active() ? log.tip.written() : segment.size(log.bench());
+        int position = new SegmentSearch(segment, log.bench(), written).indexedPosition(offset);
         return position == 0
             ? Inspection.Place.segment(segment.baseOffset, revision)
             : new Inspection.Place(segment.baseOffset, position, -1, revision);
@@ -88,7 +90,34 @@ public final class Health {
         Segment segment = segmentOf(mend.damage().segment());
         if (segment.baseOffset != mend.damage().segment()) return false;
         mend.write(segment, log.bench());
-        damage = null;
+        repairs++;
+        // A compaction that is under way may have read the corrupt bytes.
+        revised();
         return true;
+    }
+
+    /// Cuts the segment off at damage that no other replica's batches fit into. It becomes a [Gap], and is repaired as
+    /// a lost segment is. The caller has made sure that another replica has all records.
+    ///
+    /// @return false if that is not possible at the moment
+    public boolean cutOff(Damage corrupt, long nowMs) {
+        assert corrupt == damage : corrupt;
+        Segment segment = segmentOf(corrupt.segment());
+        // A recovery takes all segments before a gap for flushed.
+        if (log.losses().firstGap() != null || segment.baseOffset > log.recoveryPoint()) return false;
+        if (segment == log.segments.active() && !(log.tip.isIdle() && log.roll(nowMs))) return false;
+        long end = log.segments.endOf(log.segments.floor(segment.baseOffset), log.endOffset());
+        segment.markLost(log.bench(), end);
+        log.losses().add(new Gap(log, segment, corrupt.offset(), end));
+        segment.truncate(log.bench(), corrupt.position(), corrupt.offset());
+        log.durable().directoryChanged();
+        repairs++;
+        revised();
+        return true;
+    }
+
+    /// How often corrupt bytes were replaced or cut off since the log was opened.
+    public int repairs() {
+        return repairs;
     }
 }

@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
@@ -21,6 +22,7 @@ public final class Losses {
 
     void add(Gap gap) {
         gaps.add(gap);
+        gaps.sort(Comparator.comparingLong(Gap::endOffset));
     }
 
     /// @return null if no segment lacks batches

@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
 ///   4   4  position of that batch in the segment
 /// ```
 ///
-/// Both rise strictly. Offset 0 at position 0 is implied and never stored.
+/// Both rise strictly. Offset 0 at position 0 is implied and never stored. Any entry may be damaged, so whatever
+/// needs more than an estimate goes through [SegmentSearch].
 final class OffsetIndex {
     static final int ENTRY_BYTES = 8;
 
@@ -61,7 +62,7 @@ final class OffsetIndex {
         entries.truncate(bench, lastAtOrBefore(bench, offset - 1) + 1);
     }
 
-    private int lastAtOrBefore(Workbench bench, long offset) {
+    int lastAtOrBefore(Workbench bench, long offset) {
         int low = -1;
         int high = entries.count(bench) - 1;
         while (low < high) {
@@ -72,12 +73,12 @@ final class OffsetIndex {
         return low;
     }
 
-    private long offset(Workbench bench, int i) {
+    long offset(Workbench bench, int i) {
         ByteBuffer buffer = entries.buffer(bench, i);
         return baseOffset + buffer.getInt(entries.at(i));
     }
 
-    private int position(Workbench bench, int i) {
+    int position(Workbench bench, int i) {
         ByteBuffer buffer = entries.buffer(bench, i);
         return buffer.getInt(entries.at(i) + 4);
     }

@@ -189,6 +189,20 @@ final class Opening {
         }
     }
 
+    /// Rebuilds the indexes of a closed segment. If a corrupt batch stops that, the rest of the segment becomes a gap,
+    /// because nothing says which of its transactions were aborted.
+    private void reindex(int i) {
+        Segment segment = segments.get(i);
+        int size = segment.size(bench);
+        long intactEnd = rebuild(i);
+        long end = segments.get(i + 1).baseOffset;
+        if (segment.size(bench) == size || intactEnd >= end || isBeforeStart(i + 1)) return;
+        refuseToCutFlushed(segment.log.path + " is corrupt at byte " + segment.size(bench));
+        segment.markLost(bench, end);
+        cut(segment, segment.size(bench), size);
+        log.losses().add(new Gap(log, segment, intactEnd, end));
+    }
+
     private boolean hasSealedAborts(Segment segment) {
         if (segment.hasSealedAborts()) return true;
         log.losses().note(segment.path(SegmentFiles.TXN_INDEX) + " was missing or corrupt, and was rebuilt");
@@ -239,7 +253,7 @@ final class Opening {
             boolean indexed = names.contains(SegmentFiles.name(base, SegmentFiles.INDEX))
                 && names.contains(SegmentFiles.name(base, SegmentFiles.TIME_INDEX));
             boolean last = i == segments.count() - 1;
-            if (!last && !(indexed && hasSealedAborts(segments.get(i)))) rebuild(i);
+            if (!last && !(indexed && hasSealedAborts(segments.get(i)))) reindex(i);
         }
         Segment active = segments.active();
         boolean small = active.assumeNoIndexes(bench, settings.indexIntervalBytes());
@@ -285,7 +299,7 @@ final class Opening {
         for (int i = from; i < segments.count(); i++) if (segments.get(i).isLost()) from = i + 1;
         if (from > 0) recoveryPoint = Math.max(recoveryPoint, segments.get(from).baseOffset);
         for (int i = 0; i < from; i++) {
-            if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) rebuild(i);
+            if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) reindex(i);
         }
         // What producers did before a tiered log's first segment is nowhere else on this disk.
         long kept = settings.tiering().isOn() ? segments.first().baseOffset : 0;
@@ -493,6 +507,7 @@ final class Opening {
         while (scan.next() && follows(segment, scan.batch(), end)) {
             // A crash can tear the batches that a lost segment was getting back.
             if (segment.isLost() && !scan.isIntact()) break;
+            if (scan.batch().isTransactional() && scan.isCorrupt()) break;
             scan.load();
             Batch batch = scan.batch();
             end = batch.nextOffset();

@@ -1,6 +1,10 @@
 package moldau.log;
 
+import java.nio.ByteBuffer;
 import java.util.Collection;
+import moldau.base.fault.Malformed;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
 
 /// How far compaction has removed tombstones and transaction markers from a log. On the log's loop.
 ///
@@ -46,6 +50,24 @@ public final class Purges {
     /// @return false if the disk has no room for the note
     public boolean inherit(long sourceEndOffset) {
         return sourceEndOffset <= endOffset || store(sourceEndOffset);
+    }
+
+    /// As [#inherit], for batches from a broker that does not say what it has removed. Any offset that they lack may
+    /// have been a tombstone or a marker.
+    public boolean inheritMissingOffsets(ByteBuffer fetched) {
+        long next = log.endOffset();
+        long missingEnd = 0;
+        try {
+            for (Batches all = new Batches().over(fetched); all.next(); next = all.batch().nextOffset()) {
+                Batch batch = all.batch();
+                if (batch.isLegacy()) continue;
+                if (batch.baseOffset() > next) missingEnd = batch.baseOffset();
+                if (batch.recordCount() <= batch.lastOffsetDelta() && batch.isIntact()) missingEnd = batch.nextOffset();
+            }
+        } catch (Malformed _) {
+            // The append refuses these bytes, and reports them.
+        }
+        return inherit(missingEnd);
     }
 
     /// This log takes the place of `original`, whose followers go on comparing the count.

@@ -72,7 +72,7 @@ final class Reader {
     long bytesFrom(long offset) {
         int i = Math.max(0, segments.floor(offset));
         int position = segments.get(i).index.positionAtOrBefore(log.bench(), offset);
-        long bytes = Math.max(0, bytes(i) - position);
+        long bytes = Math.max(0, bytes(i) - Math.max(0, position));
         while (++i < segments.count()) bytes += bytes(i);
         return bytes;
     }
@@ -102,9 +102,12 @@ final class Reader {
         int position = position(i, offset);
         while (position == bytes(i) && i + 1 < segments.count()) position = position(++i, offset);
         if (position != read.position()) return abortedTransactions(offset, upTo);
-        long end = Math.min(upTo, segments.get(i).index.offsetBehind(
-            log.bench(), (int) read.position() + read.bytes(), segments.endOf(i, log.endOffset())));
-        return abortedTransactions(offset, end);
+        int readEnd = position + read.bytes();
+        long segmentEnd = segments.endOf(i, log.endOffset());
+        long end = segments.get(i).index.offsetBehind(log.bench(), readEnd, segmentEnd);
+        // A damaged index may name an offset within what was read, whose aborted records would pass for committed.
+        if (end < segmentEnd && position(i, end) < readEnd) end = segmentEnd;
+        return abortedTransactions(offset, Math.min(upTo, end));
     }
 
     private int batchBytes(int i, int position) {
@@ -124,6 +127,7 @@ final class Reader {
             if (known >= 0) return known;
         }
         Segment segment = segments.get(i);
-        return offset <= segment.baseOffset ? 0 : segment.find(log.bench(), offset, bytes(i));
+        if (offset <= segment.baseOffset) return 0;
+        return new SegmentSearch(segment, log.bench(), bytes(i)).findWithoutSkipping(offset);
     }
 }

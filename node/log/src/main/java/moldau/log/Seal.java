@@ -5,22 +5,24 @@ import java.util.regex.Pattern;
 
 /// What a segment held when it was closed, so that the next opening notices files that are missing or changed.
 ///
-/// A seal is the name of an empty file, `moldau-seal-BASE-END-BYTES-CHECKSUM.deleted`. It needs no block on a full disk
-/// and no fsync of its own: it is deleted before its segment changes, and a crash keeps the changes of a directory in
-/// order. Apache Kafka and Moldau up to 0.5.0 change segments without knowing of seals. The suffix makes them delete
-/// all seals when they start, so a seal that exists is never out of date.
+/// A seal is the name of an empty file, `moldau-seal-BASE-END-BYTES-CHECKSUM[-TIMESTAMP].deleted`. It needs no block on
+/// a full disk and no fsync of its own: it is deleted before its segment changes, and a crash keeps the changes of a
+/// directory in order. Apache Kafka and Moldau up to 0.5.0 change segments without knowing of seals. The suffix makes
+/// them delete all seals when they start, so a seal that exists is never out of date.
 ///
 /// @param end the base offset of the next segment; `base` for the active segment, of which only the checksum is known
 /// @param bytes the size of the `.log` file, or [#LOST]
 /// @param abortsChecksum as [TxnIndex#checksum]
-record Seal(long base, long end, int bytes, long abortsChecksum) {
+/// @param maxTimestampMs the largest timestamp in the segment; -1 if it has none, or it was not known
+record Seal(long base, long end, int bytes, long abortsChecksum, long maxTimestampMs) {
     /// In place of the size, for a segment that is known to lack batches.
     static final int LOST = -1;
 
     private static final String PREFIX = "moldau-seal-";
     private static final String LOST_TEXT = "lost";
     private static final Pattern NAME = Pattern.compile(
-        PREFIX + "(\\d+)-(\\d+)-(\\d+|" + LOST_TEXT + ")-(\\p{XDigit}+)" + Pattern.quote(SegmentFiles.DELETED));
+        PREFIX + "(\\d+)-(\\d+)-(\\d+|" + LOST_TEXT + ")-(\\p{XDigit}+)(?:-(\\d+))?"
+            + Pattern.quote(SegmentFiles.DELETED));
 
     /// @return null if `name` is not that of a seal
     static Seal parse(String name) {
@@ -30,7 +32,8 @@ record Seal(long base, long end, int bytes, long abortsChecksum) {
         try {
             int bytes = parts.group(3).equals(LOST_TEXT) ? LOST : Integer.parseInt(parts.group(3));
             var seal = new Seal(Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), bytes,
-                Long.parseUnsignedLong(parts.group(4), 16));
+                Long.parseUnsignedLong(parts.group(4), 16),
+                parts.group(5) == null ? -1 : Long.parseLong(parts.group(5)));
             return seal.name().equals(name) ? seal : null;
         } catch (NumberFormatException _) {
             return null;
@@ -43,6 +46,7 @@ record Seal(long base, long end, int bytes, long abortsChecksum) {
 
     String name() {
         return PREFIX + base + "-" + end + "-" + (bytes == LOST ? LOST_TEXT : bytes) + "-"
-            + Long.toHexString(abortsChecksum) + SegmentFiles.DELETED;
+            + Long.toHexString(abortsChecksum) + (maxTimestampMs < 0 ? "" : "-" + maxTimestampMs)
+            + SegmentFiles.DELETED;
     }
 }

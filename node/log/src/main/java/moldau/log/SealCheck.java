@@ -64,6 +64,7 @@ final class SealCheck {
             long end = segments.get(i + 1).baseOffset;
             boolean isFlushed = hints.clean() || end < hints.recoveryPoint();
             if (isFlushed && segment.size(bench) < segment.seal.bytes()) segment.markLost(bench, end);
+            if (segment.seal.maxTimestampMs() >= 0) segment.knowMaxTimestamp(segment.seal.maxTimestampMs());
         }
         if (segments.active().isLost()) segments.active().unseal(bench);
         for (Seal orphan : seals.values()) bench.disk.delete(log.directory().child(orphan.name()));

@@ -14,6 +14,8 @@ import moldau.wire.batch.Batch;
 final class Segment {
     private static final int UNKNOWN = -1;
     private static final long UNKNOWN_TIME = Long.MIN_VALUE;
+    /// The batches after the last entry of a time index that looks complete are read if they are no more than this.
+    private static final int RECHECKED_BYTES_MAX = 256 << 10;
 
     Path directory;
     /// Behind all its files' names: empty, or what the cleaner's output goes by.
@@ -112,16 +114,36 @@ final class Segment {
 
     /// The largest timestamp in it; -1 if none is known.
     long maxTimestamp(Workbench bench) {
-        if (maxTimestampMs == UNKNOWN_TIME) {
-            maxTimestampMs = timeIndex.lastTimestamp(bench);
-            maxTimestampOffset = timeIndex.lastOffset(bench);
-            // A zeroed sector would date the segment to 1970, and retention would delete it.
-            if (timeIndex.entries.count(bench) > 0 && !timeIndex.isPlausible(bench, Long.MAX_VALUE)) {
-                maxTimestampMs = -1;
-                raiseMaxTimestamp(scan(bench, 0, size(bench)));
-            }
-        }
+        if (maxTimestampMs == UNKNOWN_TIME) findMaxTimestamp(bench);
         return maxTimestampMs;
+    }
+
+    /// Takes the largest timestamp of a closed segment from its seal, or from the compaction that wrote it.
+    void knowMaxTimestamp(long timestampMs) {
+        maxTimestampMs = timestampMs;
+    }
+
+    /// Retention deletes by this timestamp, so the last entry of the time index is checked against the batches.
+    ///
+    /// @return the position of the last indexed batch, from which `bench.scan` has walked as far as it could
+    private int findMaxTimestamp(Workbench bench) {
+        var search = new SegmentSearch(this, bench, size(bench));
+        int entries = timeIndex.entries.count(bench);
+        long indexedMs = timeIndex.lastTimestamp(bench);
+        int from = entries == 0 ? 0 : search.positionOfTimeEntry(entries - 1);
+        int tail = search.indexedPosition(Long.MAX_VALUE);
+        boolean isConfirmed = from != SegmentSearch.NOT_FOUND;
+        // Both indexes get their entries together, so a newer batch here shows that the time index has lost its end.
+        boolean isComplete = isConfirmed && (tail == 0 || bench.scan.batch().maxTimestamp() <= indexedMs);
+        if (!isConfirmed) from = search.positionBefore(Long.MAX_VALUE);
+        maxTimestampOffset = isConfirmed ? timeIndex.lastOffset(bench) : baseOffset;
+        maxTimestampMs = isConfirmed ? indexedMs : -1;
+        boolean isIntact = isComplete && tail - from > RECHECKED_BYTES_MAX
+            || raiseMaxTimestamp(scan(bench, from, tail));
+        isIntact &= raiseMaxTimestamp(scan(bench, tail, size));
+        // If it is the batches that are corrupt, the index knows better.
+        if (!isIntact) maxTimestampMs = Math.max(maxTimestampMs, indexedMs);
+        return tail;
     }
 
     /// When it was written last, for retention: its largest timestamp or else the file's time.
@@ -156,29 +178,7 @@ final class Segment {
     /// @return its position, or `limit` if there is none
     /// @throws DiskFault of kind ROTTEN if what is there are no batches
     int find(Workbench bench, long offset, int limit) {
-        int start = index.positionAtOrBefore(bench, offset);
-        if (start < limit) {
-            int found = find(bench, offset, start, limit);
-            boolean plausible = found >= 0
-                && (found > start || bench.scan.batch().baseOffset() <= offset
-                || start == 0);
-            if (plausible) return found;
-        }
-        // The index leads nowhere: it is only a hint.
-        int found = find(bench, offset, 0, limit);
-        if (found < 0) {
-            throw new DiskFault(DiskFault.Kind.ROTTEN,
-                log.path + " has no batch at position " + bench.scan.end() + " of " + limit, null);
-        }
-        return found;
-    }
-
-    private int find(Workbench bench, long offset, int start, int limit) {
-        BatchScan scan = scan(bench, start, limit);
-        while (scan.next()) {
-            if (scan.batch().lastOffset() >= offset) return scan.position();
-        }
-        return scan.isAtEnd() ? limit : -1;
+        return new SegmentSearch(this, bench, limit).find(offset);
     }
 
     /// Cuts everything from `position` on, where the batch that ends at or after `offset` begins.
@@ -217,18 +217,13 @@ final class Segment {
     ///
     /// @return whether all bytes are whole batches
     boolean recount(Workbench bench) {
-        maxTimestampMs = timeIndex.lastTimestamp(bench);
-        maxTimestampOffset = timeIndex.lastOffset(bench);
-        int start = index.positionAtOrBefore(bench, Long.MAX_VALUE);
-        if (start >= size(bench)) start = 0;
-        firstTimestampMs = size == 0 ? -1 : UNKNOWN_TIME;
-        BatchScan scan = scan(bench, start, size);
-        raiseMaxTimestamp(scan);
-        bytesSinceEntry = size - start;
-        return scan.isAtEnd();
+        firstTimestampMs = size(bench) == 0 ? -1 : UNKNOWN_TIME;
+        bytesSinceEntry = size - findMaxTimestamp(bench);
+        return bench.scan.isAtEnd();
     }
 
-    private void raiseMaxTimestamp(BatchScan scan) {
+    /// @return whether all bytes were whole batches
+    private boolean raiseMaxTimestamp(BatchScan scan) {
         while (scan.next()) {
             Batch batch = scan.batch();
             if (batch.maxTimestamp() > maxTimestampMs) {
@@ -236,6 +231,7 @@ final class Segment {
                 maxTimestampOffset = batch.lastOffset();
             }
         }
+        return scan.isAtEnd();
     }
 
     /// Whether [#close] has something to do.
@@ -260,17 +256,17 @@ final class Segment {
 
     /// Notes what it holds, now that the next segment begins at `end`.
     void seal(Workbench bench, long end) {
-        replaceSeal(bench, new Seal(baseOffset, end, size(bench), abortsChecksum()));
+        replaceSeal(bench, new Seal(baseOffset, end, size(bench), abortsChecksum(), Math.max(-1, maxTimestampMs)));
     }
 
     /// The active segment has a seal only for the sake of its transaction index.
     void sealAsActive(Workbench bench) {
         if (txnIndex == null) unseal(bench);
-        else replaceSeal(bench, new Seal(baseOffset, baseOffset, 0, abortsChecksum()));
+        else replaceSeal(bench, new Seal(baseOffset, baseOffset, 0, abortsChecksum(), -1));
     }
 
     void markLost(Workbench bench, long end) {
-        replaceSeal(bench, new Seal(baseOffset, end, Seal.LOST, 0));
+        replaceSeal(bench, new Seal(baseOffset, end, Seal.LOST, 0, -1));
     }
 
     /// Whether it lacks batches that it once had.

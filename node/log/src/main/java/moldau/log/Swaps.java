@@ -96,6 +96,7 @@ final class Swaps {
         rename(bench.disk, result, SegmentFiles.SWAP, "");
         Segment segment = new Segment(log.directory(), result.baseOffset, false, result.createdMs);
         segment.openTxnIndex(bench, bench.disk.exists(segment.path(SegmentFiles.TXN_INDEX)));
+        segment.knowMaxTimestamp(result.maxTimestamp(bench));
         log.segments.replace(first, first + count, segment);
         segment.seal(bench, log.segments.get(first + 1).baseOffset);
     }

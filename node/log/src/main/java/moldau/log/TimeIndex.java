@@ -45,9 +45,8 @@ final class TimeIndex {
         return count == 0 ? baseOffset : offset(bench, count - 1);
     }
 
-    /// An offset up to which all timestamps are below `timestampMs`; the base offset if none is
-    /// known.
-    long offsetBefore(Workbench bench, long timestampMs) {
+    /// The last entry whose timestamp is below `timestampMs`; -1 if there is none.
+    int lastBefore(Workbench bench, long timestampMs) {
         int low = -1;
         int high = entries.count(bench) - 1;
         while (low < high) {
@@ -55,7 +54,7 @@ final class TimeIndex {
             if (timestamp(bench, middle) < timestampMs) low = middle;
             else high = middle - 1;
         }
-        return low < 0 ? baseOffset : offset(bench, low);
+        return low;
     }
 
     /// Drops entries that speak of `offset` or later.
@@ -65,12 +64,12 @@ final class TimeIndex {
         entries.truncate(bench, count);
     }
 
-    private long timestamp(Workbench bench, int i) {
+    long timestamp(Workbench bench, int i) {
         ByteBuffer buffer = entries.buffer(bench, i);
         return buffer.getLong(entries.at(i));
     }
 
-    private long offset(Workbench bench, int i) {
+    long offset(Workbench bench, int i) {
         ByteBuffer buffer = entries.buffer(bench, i);
         return baseOffset + buffer.getInt(entries.at(i) + 8);
     }

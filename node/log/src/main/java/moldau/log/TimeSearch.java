@@ -50,7 +50,7 @@ public final class TimeSearch {
 
     /// Blocks. If a segment vanished meanwhile the search goes on as if it held nothing.
     ///
-    /// @throws DiskFault if the disk is broken
+    /// @throws DiskFault if the disk is broken, or of kind ROTTEN if a corrupt batch may hold the record
     public Found run() {
         Workbench bench = new Workbench(disk, FILES_MAX);
         try (Records records = Records.withinHeap()) {
@@ -77,16 +77,19 @@ public final class TimeSearch {
     /// @return null if a later segment may have it
     private Found first(Workbench bench, Records records, Segment segment, long targetMs,
         long fromOffset) {
-        long from = Math.max(fromOffset, segment.timeIndex.offsetBefore(bench, targetMs));
         int size = segment.size(bench);
-        int position = segment.find(bench, from, size);
+        var search = new SegmentSearch(segment, bench, size);
+        int position = search.positionBefore(targetMs);
+        if (fromOffset > segment.baseOffset) position = Math.max(position, search.find(fromOffset));
         BatchScan scan = segment.scan(bench, position, size);
         while (scan.next()) {
             if (scan.batch().baseOffset() >= upTo) return Found.NONE;
             if (scan.batch().maxTimestamp() < targetMs) continue;
+            if (scan.isCorrupt()) throw search.corruptAt(scan.position());
             Found found = firstIn(scan.whole(), records, targetMs, fromOffset);
             if (found != null) return found.offset() < upTo ? found : Found.NONE;
         }
+        if (!scan.isAtEnd()) throw search.corruptAt(scan.end());
         return null;
     }
 

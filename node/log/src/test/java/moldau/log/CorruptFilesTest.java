@@ -236,4 +236,50 @@ final class CorruptFilesTest {
         assertEquals(0, log.endOffset());
         assertEquals(before, SmallFile.bytes(disk, file(".log.cut")));
     }
+
+    @Test
+    void aDamagedOffsetIndexHidesNoAbortedTransaction() {
+        abort(300);
+        closeSegment();
+        for (int at = 0; at < size(SegmentFiles.INDEX); at += OffsetIndex.ENTRY_BYTES) {
+            overwrite(SegmentFiles.INDEX, at, ByteBuffer.allocate(Integer.BYTES).putInt(0, 1));
+        }
+        Disk.Slice half = log.read(0, size(SegmentFiles.LOG) / 2, true, 600);
+        assertEquals(298, log.abortedTransactions(0, 600, half).get(149).firstOffset());
+    }
+
+    @Test
+    void aFetchDoesNotSkipRecordsThatACorruptHeaderDenies() {
+        Written.append(log, "0", "1");
+        Written.append(log, "2");
+        closeSegment();
+        // The last offset delta of the first batch falls from 1 to 0.
+        overwrite(SegmentFiles.LOG, 26, ByteBuffer.allocate(1));
+        assertCorrupt(() -> log.read(1, 1 << 20, true, 3));
+    }
+
+    @Test
+    void neitherASearchByTimeNorARebuiltIndexPassesOverCorruptBatches() {
+        for (int i = 0; i < 4; i++) Written.append(log, Written.batchAt(NOW + i, Head.DEFAULT, "event"));
+        closeSegment();
+        Written.append(log, Written.batchAt(NOW + 4, Head.DEFAULT, "event"));
+        overwrite(SegmentFiles.LOG, size(SegmentFiles.LOG) / 4, ByteBuffer.allocate(20));
+        assertCorrupt(() -> log.searchTime(NOW + 1, 5).run());
+        disk.delete(file(SegmentFiles.INDEX));
+        restart(LARGE, true);
+        assertCorrupt(() -> log.read(1, 1 << 20, true, 5));
+        assertEquals(1, log.losses().firstGap().offset());
+    }
+
+    @Test
+    void whatALeaderLeavesOutWithoutSayingWhyMayHaveBeenATombstone() {
+        for (String key : List.of("a", "b", "b", "c")) put(Head.DEFAULT, key, "value");
+        closeSegment();
+        Purges ofCopy = Written.create(Written.disk(), COMPACTED).purges();
+        ofCopy.inheritMissingOffsets(Written.bytes(log.read(0, 1 << 20, true, 4)));
+        assertEquals(0, ofCopy.endOffset());
+        compact();
+        ofCopy.inheritMissingOffsets(Written.bytes(log.read(0, 1 << 20, true, 4)));
+        assertEquals(2, ofCopy.endOffset());
+    }
 }

@@ -162,7 +162,8 @@ final class DecodersTest {
         for (int i = 1; i <= 1000; i++) {
             assertEquals(100 * i, again.positionAtOrBefore(bench, 1000 + 2 * i));
             assertEquals(100 * i, again.positionAtOrBefore(bench, 1001 + 2 * i));
-            assertEquals(i == 1 ? 1000 : 998 + 2 * i, timesAgain.offsetBefore(bench, 50L * i));
+            assertEquals(i - 2, timesAgain.lastBefore(bench, 50L * i));
+            assertEquals(1000 + 2 * i, timesAgain.offset(bench, i - 1));
         }
         assertEquals(0, again.positionAtOrBefore(bench, 1001));
         again.truncateTo(bench, 1500);

@@ -22,9 +22,13 @@ public final class LogStates {
         long resumesAt = fetchOffset >= 0 && fetchOffset < log.earliestOffset() ? log.earliestOffset() : 0;
         if (log.losses().gapAt(fetchOffset) instanceof Gap gap) resumesAt = gap.endOffset();
         boolean hasGap = log.losses().firstGap() != null;
-        if (log.purges().endOffset() == 0 && !hasGap && resumesAt == 0) return null;
-        return new FetchResponse.LogState(
-                log.purges().endOffset(), log.purges().count(), hasGap, resumesAt, log.cleanEnd());
+        long purgedEnd = log.purges().endOffset();
+        // Remote compaction may have removed any tombstone or marker. Followers are never served from remote storage.
+        if (replica == INSPECTING_REPLICA && log.settings().tiering().isOn() && log.settings().compacts()) {
+            purgedEnd = Math.max(purgedEnd, log.startOffset());
+        }
+        if (purgedEnd == 0 && !hasGap && resumesAt == 0) return null;
+        return new FetchResponse.LogState(purgedEnd, log.purges().count(), hasGap, resumesAt, log.cleanEnd());
     }
 
     /// Nothing notes what the compaction of remote segments removes, so a tiered log tells nothing.

@@ -4,7 +4,9 @@ import moldau.broker.partition.Partition;
 import moldau.log.Log;
 import moldau.log.Purges;
 import moldau.replication.isr.Following;
+import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Directories;
+import moldau.state.cluster.LogComparison;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.message.FetchResponse;
 import org.slf4j.Logger;
@@ -70,14 +72,23 @@ final class FreshCopy {
         Purges own = partition.log().purges();
         if (leader.purges() == leaderPurges || !own.mayHaveMissed(leader.purgedEnd())) {
             leaderPurges = leader.purges();
-            return own.inherit(leader.purgedEnd()) ? Verdict.GO_ON : new Verdict.Wait("the disk is full");
+            boolean isNoted = own.inherit(leader.purgedEnd())
+                    && (!ReplicaReader.hasRecords(row) || reportsPurges() || own.inheritMissingOffsets(row.records()));
+            return isNoted ? Verdict.GO_ON : new Verdict.Wait("the disk is full");
         }
         PartitionImage image = image();
         if (image == null || image.isr().has(self)) {
             return new Verdict.Wait("it has to be copied again, once it has left the ISR");
         }
+        if (leader.hasGap()) return new Verdict.Wait("it has to be copied again, but the leader has lost a segment");
         return discard(row.logStartOffset(), "it ends at offset " + partition.log().endOffset() + ", and compaction has"
                 + " removed the leader's tombstones or transaction markers up to offset " + (leader.purgedEnd() - 1));
+    }
+
+    /// False for a leader that runs Apache Kafka or Moldau up to 0.5.0.
+    private boolean reportsPurges() {
+        BrokerImage leader = partition.shard().image().broker(following.leader());
+        return leader == null ? following.isLeaderMoldau() : leader.features().has(LogComparison.FEATURE);
     }
 
     private Verdict discard(long leaderStart, String why) {

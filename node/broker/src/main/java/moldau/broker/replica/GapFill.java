@@ -56,7 +56,8 @@ final class GapFill {
     }
 
     boolean isOver() {
-        return reader.isClosed() || partition.isGone() || partition.log() != log || !gap.isOpen();
+        return reader.isClosed() || partition.isGone() || partition.log() != log || !gap.isOpen()
+                || log.losses().hasGapInCompactedLog();
     }
 
     boolean isBusy() {
@@ -84,6 +85,14 @@ final class GapFill {
 
     private void take(FetchResponse.Partition row) {
         if (isOver()) return;
+        long purgedEnd = Math.min(row.logState().purgedEnd(), gap.endOffset());
+        if (ReplicaReader.hasRecords(row) && purgedEnd > gap.offset()) {
+            // Those batches may lack the tombstones and markers of earlier records here. With this note the log counts
+            // as compacted, and is copied whole. On a full disk the next round tries again.
+            log.purges().inherit(purgedEnd);
+            isBusy = false;
+            return;
+        }
         if (!ReplicaReader.hasRecords(row) || !gap.append(row.records())) judge(toAsk.remove(), row);
         next();
     }

@@ -28,6 +28,8 @@ public final class LossRepair implements Component {
     private static final int FILLS_MAX = 4;
     /// Replicas that all have gaps would otherwise pass the leadership around without end.
     private static final long RESIGN_AGAIN_MS = 15 * 60_000;
+    /// So often it may resign in that time, because it is elected again if the others crash before it has copied.
+    private static final int RESIGNATIONS_MAX = 2;
 
     private final Fetchers all;
     private final Shard shard;
@@ -35,7 +37,9 @@ public final class LossRepair implements Component {
     private final Seldom warnings;
     /// The one that has waited longest comes first.
     private final Map<Gap, GapFill> fills = new LinkedHashMap<>();
-    private final Map<TopicPartition, Long> resignedMs = new HashMap<>();
+    private final Map<TopicPartition, Resignations> resigned = new HashMap<>();
+
+    private record Resignations(int count, long latestMs) {}
 
     public LossRepair(Fetchers fetchers) {
         this.all = fetchers;
@@ -63,7 +67,7 @@ public final class LossRepair implements Component {
     }
 
     private void look() {
-        resignedMs.values().removeIf(atMs -> shard.clock().nowMs() - atMs > RESIGN_AGAIN_MS);
+        resigned.values().removeIf(each -> shard.clock().nowMs() - each.latestMs > RESIGN_AGAIN_MS);
         for (Partition each : shard.partitions()) if (!each.isGone()) look(each);
         fills.values().removeIf(GapFill::isOver);
         long free = FILLS_MAX - fills.values().stream().filter(GapFill::isBusy).count();
@@ -82,18 +86,18 @@ public final class LossRepair implements Component {
             resign(partition, losses.firstGap());
         } else if (losses.firstGap() instanceof Gap gap) {
             fills.computeIfAbsent(gap, _ -> new GapFill(partition, gap, reader, warnings));
-        } else if (!resignedMs.isEmpty()) {
-            resignedMs.remove(partition.name());
+        } else if (!resigned.isEmpty()) {
+            resigned.remove(partition.name());
         }
     }
 
     private void resign(Partition partition, Gap gap) {
         PartitionImage image = shard.image().partition(partition.topicId(), partition.name().partition());
         if (image == null) return;
-        boolean canResign = image.isr().has(all.self().id()) && image.isr().size() > 1
-                && !resignedMs.containsKey(partition.name());
+        int count = resigned.get(partition.name()) instanceof Resignations it ? it.count : 0;
+        boolean canResign = image.isr().has(all.self().id()) && image.isr().size() > 1 && count < RESIGNATIONS_MAX;
         if (canResign && shard.reopen(partition, gap + " are missing")) {
-            resignedMs.put(partition.name(), shard.clock().nowMs());
+            resigned.put(partition.name(), new Resignations(count + 1, shard.clock().nowMs()));
         } else if (warnings.isDue(partition.toString())) {
             LOG.warn("{} cannot serve {} until a complete replica leads. {}", partition, gap,
                     GapFill.howToGiveUp(partition, gap));

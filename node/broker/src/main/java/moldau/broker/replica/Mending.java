@@ -11,13 +11,16 @@ import moldau.broker.upkeep.Scrubber;
 import moldau.log.Damage;
 import moldau.log.Log;
 import moldau.log.Mend;
+import moldau.state.cluster.Features;
 import moldau.wire.message.FetchResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Mends logs with what other replicas have: reads it from the leader, or from a follower, as a consumer
 /// does, sees whether it fits, and writes it where it belongs. What was compacted may differ there, and does
-/// not fit then. Records that were deleted are asked of nobody: an empty batch takes their place. Each replica
+/// not fit then: the segment is cut off at the damage, and [LossRepair] takes over.
+///
+/// Records that were deleted are asked of nobody: an empty batch takes their place. Each replica
 /// is asked a few times; the next round of [Scrubber] tries again. On the shard's loop.
 public final class Mending implements Scrubber.Remedy {
     private static final Logger LOG = LoggerFactory.getLogger(Mending.class);
@@ -57,6 +60,8 @@ public final class Mending implements Scrubber.Remedy {
         private int asked;
         private ByteBuffer got = ByteBuffer.allocate(0);
         private long from;
+        /// Whether a replica has sent batches in this round that did not replace the damage.
+        private boolean hasMetOtherBatches;
 
         Attempt(Partition partition, Log log, Damage damage, Ended ended) {
             this.partition = partition;
@@ -78,6 +83,7 @@ public final class Mending implements Scrubber.Remedy {
         void round() {
             others = reader.others(partition);
             asked = -1;
+            hasMetOtherBatches = false;
             next();
         }
 
@@ -90,12 +96,45 @@ public final class Mending implements Scrubber.Remedy {
                 // Of a batch of which the first records were deleted all is given to whoever asks for the rest.
                 from = Math.max(damage.offset(), log.startOffset());
                 ask();
-            } else if (++rounds < ROUNDS && !others.isEmpty()) {
+            } else if (hasMetOtherBatches && mayCopyAgain()) {
+                new IntactReplicaSearch(partition, reader, this, this::cutOffIf).askNextBroker();
+            } else {
+                endRound();
+            }
+        }
+
+        private void endRound() {
+            if (++rounds < ROUNDS && !others.isEmpty()) {
                 shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, task(this::round));
             } else {
                 LOG.error("{} cannot be repaired now: none of the replicas {} has an intact copy of offset {}{}",
                         partition, others, from, damage.offset() < log.cleanEnd() ? ": it was compacted" : "");
                 ended.ended(false);
+            }
+        }
+
+        /// With older metadata, a single replica cannot leave the ISR.
+        private boolean mayCopyAgain() {
+            return damage.endOffset() > log.startOffset() && damage.endOffset() <= log.highWatermark()
+                    && shard.image().metadataVersion() >= Features.METADATA_3_7_IV2;
+        }
+
+        private void cutOffIf(boolean isAnotherIntact) {
+            if (isAnotherIntact && !isOver() && cutOff()) {
+                LOG.warn("{} is fetched again, because no other replica has the same batches at the corrupt offset {}",
+                        partition, damage.offset());
+                ended.ended(true);
+            } else {
+                endRound();
+            }
+        }
+
+        private boolean cutOff() {
+            try {
+                return log.health().cutOff(damage, shard.wallMs());
+            } catch (DiskFault fault) {
+                if (fault.kind() != DiskFault.Kind.FULL) shard.broken(partition, fault);
+                return false;
             }
         }
 
@@ -130,7 +169,10 @@ public final class Mending implements Scrubber.Remedy {
 
         private void took(Mend mend, Mend.Fit fit) {
             switch (fit) {
-                case NONE -> next();
+                case NONE -> {
+                    hasMetOtherBatches = true;
+                    next();
+                }
                 case PART -> {
                     boolean isMore = mend.endOffset() > from && mend.bytes() < BYTES_MAX;
                     from = mend.endOffset();

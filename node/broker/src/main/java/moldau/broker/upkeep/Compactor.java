@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
 /// `log.cleaner.io.max.bytes.per.second` asks for pauses.
 ///
 /// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
-/// costs only work. A log whose records cannot be read is not compacted any more in this life. One whose keys do not
-/// fit waits until the settings leave room for more.
+/// costs only work. A log whose records cannot be read is not compacted again until it is repaired. One whose keys do
+/// not fit waits until the settings leave room for more.
 public final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -51,6 +51,9 @@ public final class Compactor {
     private final Map<Partition, Integer> cramped = new HashMap<>();
     /// The keys that the cleaning under way has room for.
     private int keysMax;
+    /// The others of `unreadable`, with the number of repairs that their logs had had before the failed cleaning.
+    private final Map<Partition, Integer> corrupt = new HashMap<>();
+    private int repairsBefore;
     private boolean underWay;
     private double dirtiestRatio;
     private long checkedMs;
@@ -81,6 +84,11 @@ public final class Compactor {
             if (mayFit) unreadable.remove(each.getKey());
             return mayFit;
         });
+        corrupt.entrySet().removeIf(each -> {
+            boolean isRepaired = each.getKey().isGone() || each.getValue() != each.getKey().log().health().repairs();
+            if (isRepaired) unreadable.remove(each.getKey());
+            return isRepaired;
+        });
         if (underWay || dirtiest() == null) return;
         Guard ofTurn = bug -> {
             guard.failed(bug);
@@ -99,6 +107,7 @@ public final class Compactor {
         beganMs = shard.clock().nowMs();
         Cleaning.Limits limits = rules.get().limits();
         keysMax = limits.keysMax();
+        if (dirtiest != null) repairsBefore = dirtiest.log().health().repairs();
         try {
             if (dirtiest != null) cleaning = dirtiest.log().cleaning(limits, shard.wallMs());
         } catch (DiskFault fault) {
@@ -203,8 +212,10 @@ public final class Compactor {
 
     private void giveUp(Partition partition, String why) {
         unreadable.add(partition);
+        corrupt.put(partition, repairsBefore);
         if (partition.log().losses().needsReopening()) return;
-        LOG.error("{} is not compacted again until this broker restarts, so it keeps growing: {}", partition, why);
+        LOG.error("{} is not compacted again until it is repaired or this broker restarts, so it keeps growing: {}",
+                partition, why);
     }
 
     private double dirtRatio(Partition of) {
