@@ -1,6 +1,7 @@
 package moldau.broker.metadata;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Disk;
@@ -9,22 +10,24 @@ import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.log.Log;
 import moldau.log.SmallFile;
+import moldau.wire.Uuid;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.NoOpRecord;
 
 /// An offset below which the metadata log is committed and flushed. No crash tears those batches and no leader has them
 /// truncated, so a log that ends earlier is damaged. That stays true if Apache Kafka uses the directory for a while.
 ///
-/// The file `moldau-committed` has the offset and its complement, eight bytes each. Nobody waits for it to be written.
-/// On the controller's loop.
+/// The file `moldau-committed` lies beside the log's directory, so that it outlasts the loss of that directory. It has
+/// the offset and its complement, eight bytes each, and then the `directory.id` as text, which voids it when the log
+/// directory is formatted again. Nobody waits for it to be written. On the controller's loop.
 final class CommitMark {
-    static final String FILE = "moldau-committed";
-    private static final int BYTES = 2 * Long.BYTES;
+    static final Path FILE = new Path("moldau-committed");
     /// An idle cluster commits a record that changes nothing twice a second. The mark follows those in steps.
     private static final int IDLE_STEP = 32;
 
     private final World world;
     private final Disk disk;
+    private final Uuid directoryId;
     private final Log log;
     private final Object lane;
     private final Consumer<RuntimeException> broken;
@@ -35,21 +38,26 @@ final class CommitMark {
     private enum State { IDLE, WRITING, STOPPED }
 
     /// @param lane of the job that closes the log, which thereby comes after the last write
-    CommitMark(World world, Disk disk, Log log, Object lane, Consumer<RuntimeException> broken) {
+    CommitMark(World world, Disk disk, Uuid directoryId, Log log, Object lane, Consumer<RuntimeException> broken) {
         this.world = world;
         this.disk = disk;
+        this.directoryId = directoryId;
         this.log = log;
         this.lane = lane;
         this.broken = broken;
-        this.stored = read(disk, log.directory());
+        this.stored = read(disk, FILE, directoryId);
     }
 
-    /// Blocks. Returns 0 if the file is missing or torn.
-    static long read(Disk disk, Path directory) {
-        ByteBuffer bytes = SmallFile.bytes(disk, directory.child(FILE));
-        boolean isIntact = bytes != null && bytes.remaining() == BYTES
-                && bytes.getLong(0) == ~bytes.getLong(Long.BYTES);
-        return isIntact ? bytes.getLong(0) : 0;
+    /// Blocks. Returns 0 if the file is missing, torn or void.
+    static long read(Disk disk, Path file, Uuid directoryId) {
+        ByteBuffer bytes = SmallFile.bytes(disk, file);
+        if (bytes == null || bytes.remaining() < Long.BYTES) return 0;
+        return bytes.equals(encode(bytes.getLong(0), directoryId)) ? bytes.getLong(0) : 0;
+    }
+
+    static ByteBuffer encode(long offset, Uuid directoryId) {
+        byte[] id = String.valueOf(directoryId).getBytes(StandardCharsets.US_ASCII);
+        return ByteBuffer.allocate(2 * Long.BYTES + id.length).putLong(offset).putLong(~offset).put(id).flip();
     }
 
     void committed(long baseOffset, List<MetadataRecord> records) {
@@ -81,10 +89,10 @@ final class CommitMark {
     }
 
     private void write(long offset, boolean isNew) {
-        try (Disk.File file = disk.open(log.directory().child(FILE), isNew ? Disk.Mode.CREATE : Disk.Mode.WRITE)) {
-            file.write(0, ByteBuffer.allocate(BYTES).putLong(offset).putLong(~offset).flip());
+        try (Disk.File file = disk.open(FILE, isNew ? Disk.Mode.CREATE : Disk.Mode.WRITE)) {
+            file.write(0, encode(offset, directoryId));
             file.sync();
         }
-        if (isNew) disk.syncDirectory(log.directory());
+        if (isNew) disk.syncDirectory(Path.ROOT);
     }
 }

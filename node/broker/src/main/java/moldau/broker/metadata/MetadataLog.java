@@ -49,7 +49,7 @@ import moldau.wire.record.MetadataRecord;
 ///   __cluster_metadata-0/  segments, leader-epoch-checkpoint, partition.metadata    Log
 ///                          quorum-state                                             QuorumStateFile
 ///                          <end>-<epoch>.checkpoint                                 SnapshotFile
-///                          moldau-committed                                         CommitMark
+///   moldau-committed                                                                CommitMark
 /// ```
 public final class MetadataLog implements RecordLog<MetadataRecord> {
     public static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
@@ -91,18 +91,20 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         this.bench = bench;
         loop = world.loops().controller();
         meters = new MetadataMeters(world.clock());
+        long lostEnd = LostMetadataLog.committedEnd(disk, DIRECTORY, settings);
         shelf = new SnapshotShelf(disk, DIRECTORY);
         if (disk.exists(DIRECTORY)) {
-            log = new MetadataRecovery(disk, DIRECTORY, settings, shelf.newest()).open(hints, bench);
+            log = new MetadataRecovery(disk, settings, shelf.newest()).open(hints, bench);
         } else {
             log = Log.create(disk, PARTITION, TOPIC_ID, settings.logSettings(), hints.nowMs());
             log.use(bench);
         }
-        mark = new CommitMark(world, disk, log, this, this::broken);
+        mark = new CommitMark(world, disk, settings.directoryId(), log, this, this::broken);
         checkBeginning(disk);
         var stateFile = new QuorumStateFile(disk, DIRECTORY);
         var found = new ArrayList<Fetched.Control>();
         quorum = load(stateFile, found);
+        quorum.electNoLogShorterThan(lostEnd);
         driver = new QuorumDriver(world,
                 new QuorumDriver.Parts(disk, log, shelf, stateFile, settings), quorum, found,
                 new Heard());
@@ -123,7 +125,9 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         } catch (Malformed | DiskFault failure) {
             boolean isDamage = !(failure instanceof DiskFault fault) || fault.kind() == DiskFault.Kind.ROTTEN;
             // Without a mark, the recovery of a controller's log would take the damage for a torn write.
-            if (!isDamage || settings.mayVote() && CommitMark.read(disk, DIRECTORY) == 0) throw failure;
+            if (!isDamage || settings.mayVote() && CommitMark.read(disk, CommitMark.FILE, settings.directoryId()) == 0) {
+                throw failure;
+            }
             return open(world, disk, OpeningHints.unclean(hints.nowMs()), settings);
         }
     }

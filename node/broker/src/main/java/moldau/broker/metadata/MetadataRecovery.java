@@ -1,7 +1,6 @@
 package moldau.broker.metadata;
 
 import moldau.base.Disk;
-import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.log.Gap;
 import moldau.log.Log;
@@ -21,18 +20,16 @@ final class MetadataRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataRecovery.class);
 
     private final Disk disk;
-    private final Path directory;
     private final MetadataLogSettings settings;
     private final long snapshotEnd;
     private final long committedEnd;
 
     /// @param snapshot the newest; null if there is none
-    MetadataRecovery(Disk disk, Path directory, MetadataLogSettings settings, OffsetAndEpoch snapshot) {
+    MetadataRecovery(Disk disk, MetadataLogSettings settings, OffsetAndEpoch snapshot) {
         this.disk = disk;
-        this.directory = directory;
         this.settings = settings;
         this.snapshotEnd = snapshot == null ? 0 : snapshot.offset();
-        long mark = CommitMark.read(disk, directory);
+        long mark = CommitMark.read(disk, CommitMark.FILE, settings.directoryId());
         this.committedEnd = mark > snapshotEnd ? mark : 0;
     }
 
@@ -74,7 +71,7 @@ final class MetadataRecovery {
     private DirectoryRefused refusal(String damage) {
         return new DirectoryRefused("The metadata log in " + disk.dir() + " is damaged: " + damage + ". It was"
                 + " committed and flushed up to offset " + committedEnd + ", so no crash explains this.\n  to do: if"
-                + " the other controllers have a leader, delete " + disk.dir() + "/" + directory.child(CommitMark.FILE)
+                + " the other controllers have a leader, delete " + disk.dir() + "/" + CommitMark.FILE
                 + ",\n    and this node fetches the records again. If it is the only controller, restore the damaged"
                 + " file: without\n    the records, it would forget the topics, settings and ACLs that they describe");
     }

@@ -18,7 +18,7 @@ final class Electing {
         if (asked.epoch() > me.epoch()) {
             me.becomeUnattached(asked.epoch(), me.electionDeadline());
         }
-        boolean upToDate = asked.end().compareTo(me.end()) >= 0;
+        boolean upToDate = asked.end().compareTo(me.end()) >= 0 && asked.end().offset() >= me.lostEnd;
         if (asked.preVote()) return voted(Outcome.OK, upToDate && me.role.wouldVote() && doubting.yieldsTo(asked));
         boolean free = !me.election.hasLeader() && (me.election.voted() == null
                 || me.election.voted().equals(asked.candidate()));

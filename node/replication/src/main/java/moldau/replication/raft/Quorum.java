@@ -41,6 +41,12 @@ public final class Quorum {
         presiding = new Presiding(me);
     }
 
+    /// For a node that has lost a log which was committed up to `offset`. Its vote could otherwise make a majority for
+    /// a leader without those records.
+    public void electNoLogShorterThan(long offset) {
+        me.lostEnd = offset;
+    }
+
     /// Who this is, and how long it waits.
     ///
     /// @param own this node as a voter would be written down; null if it can never be one

@@ -20,6 +20,8 @@ final class Standing {
 
     /// As [Quorum#catchUpEnd].
     long catchUpEnd = Long.MAX_VALUE;
+    /// As [Quorum#electNoLogShorterThan].
+    long lostEnd;
     long syncedEnd;
     long nowMs;
     Effects effects;
@@ -151,6 +153,10 @@ final class Standing {
     }
 
     void becomeCandidate() {
+        if (end().offset() < lostEnd) {
+            role = new Role.Unattached(electionDeadline(), nowMs);
+            return;
+        }
         persist(new ElectionState(epoch() + 1, ReplicaKey.NOBODY, self));
         Tally tally = new Tally(voters(), self, nowMs, false);
         role = new Role.Candidate(electionDeadline(), tally);

@@ -72,6 +72,20 @@ class QuorumTest {
     }
 
     @Test
+    void aVoterThatHasLostItsLogElectsNobodyWhoHasLessThanItHad() {
+        start(ElectionState.NONE, 1, ONE, TWO);
+        quorum.electNoLogShorterThan(10);
+        nowMs += 60_000;
+        Request preVote = sent(step(new Event.Ticked()));
+        step(new Event.Answered(2, preVote, new Answer.Vote(Outcome.OK, 0, -1, true)));
+
+        assertTrue(((Request.Vote) preVote).preVote());
+        assertEquals(0, quorum.epoch(), "it has not become a candidate");
+        assertFalse(granted(new OffsetAndEpoch(9, 2), 4));
+        assertTrue(granted(new OffsetAndEpoch(10, 2), 5));
+    }
+
+    @Test
     void aVoteForAnotherDirectoryIsNotOurs() {
         start(ElectionState.NONE, 1, ONE, TWO, THREE);
         var stranger = new Request.Vote(TWO, new ReplicaKey(1, new Uuid(8, 8)), 5, EMPTY, false);
