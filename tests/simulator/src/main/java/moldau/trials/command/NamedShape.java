@@ -34,7 +34,8 @@ enum NamedShape {
     /// It compares two runs of a seed, and has no [Plan] either.
     TWINS(3, null),
     WILD(22, seed -> Shape.focused(Focus.WILD, seed)),
-    OLD(12, seed -> Shape.focused(Focus.OLD, seed));
+    OLD(9, seed -> Shape.focused(Focus.OLD, seed)),
+    UNCLEAN(3, seed -> Shape.focused(Focus.UNCLEAN, seed));
 
     private final int weight;
     private final LongFunction<Shape> cluster;

@@ -163,9 +163,9 @@ final class Budget {
                 if (!partition.replicas().has(machine.id())) continue;
                 if (!partition.isr().has(machine.id())) return false;
                 var name = new TopicPartition(topic.name(), i);
-                long end = Copy.read(machine, name, topic.id()).end();
-                TopicPartition called = names.apply(topic.id(), name);
-                if (end < stage.ledger().acknowledgedEnd(called)) return false;
+                long end = stage.ledger().acknowledgedEnd(names.apply(topic.id(), name));
+                var files = new Platter(machine, name, topic.id(), false);
+                if (end > 0 && files.batch(end - 1) == Platter.NOTHING) return false;
             }
         }
         return true;

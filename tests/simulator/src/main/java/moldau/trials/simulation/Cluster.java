@@ -50,10 +50,10 @@ final class Cluster {
     private static List<Map<String, String>> addresses(int id, Stage stage) {
         Profile profile = stage.profile();
         long seed = stage.plan().seed();
-        Map<String, String> settings = settings(id, profile, seed, CLIENT_PORT);
+        Map<String, String> settings = settings(id, stage.plan(), CLIENT_PORT);
         boolean moves = profile.shape().brokers() > 1 && id == lastBroker(profile.shape())
                 && new Chance(seed, "addresses", 0).below(MOVES_ONE_IN) == 0;
-        return moves ? List.of(settings, settings(id, profile, seed, OTHER_CLIENT_PORT)) : List.of(settings);
+        return moves ? List.of(settings, settings(id, stage.plan(), OTHER_CLIENT_PORT)) : List.of(settings);
     }
 
     private static int lastBroker(Profile.Shape shape) {
@@ -81,7 +81,9 @@ final class Cluster {
         return shape.combined() ? id <= shape.brokers() : id > shape.controllers();
     }
 
-    private static Map<String, String> settings(int id, Profile profile, long seed, int clientPort) {
+    private static Map<String, String> settings(int id, Plan plan, int clientPort) {
+        Profile profile = plan.profile();
+        long seed = plan.seed();
         Profile.Shape shape = profile.shape();
         Profile.Storage storage = profile.storage();
         boolean broker = isBroker(id, shape);
@@ -118,7 +120,7 @@ final class Cluster {
         settings.put("offsets.topic.replication.factor", "" + storage.replicas());
         settings.put("offsets.topic.num.partitions", "2");
         settings.put("min.insync.replicas", "" + storage.inSyncMin());
-        if (Fault.isRotten(seed, profile)) {
+        if (Fault.isRotten(seed, profile) || plan.has(FaultKind.ROT_COMPACTED)) {
             settings.put("moldau.scrub.interval.ms", SCRUB_MS);
             settings.put("moldau.scrub.bytes.per.second", SCRUB_BYTES_PER_SECOND);
         }

@@ -12,6 +12,7 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.wire.Errors;
 
 /// A consumer with `read_committed` that reads [Accounts] from the beginning, again and again.
 final class CommittedReader implements Resident {
@@ -76,7 +77,10 @@ final class CommittedReader implements Resident {
         try {
             for (Received each : consumer.poll(Duration.ZERO)) took(each);
         } catch (Refused | Unreachable why) {
-            stage.verdict().broken("client", host.name() + " cannot go on: " + why);
+            // It goes on once that is repaired.
+            boolean isRot = why instanceof Refused refused && refused.code() == Errors.CORRUPT_MESSAGE
+                    && stage.plan().has(FaultKind.ROT_COMPACTED);
+            stage.verdict().check(isRot, "client", host.name() + " cannot go on: " + why);
         }
         if (!quiet && chance.below(ONE_IN_REREADS) == 0) {
             int partition = chance.below(next.length);

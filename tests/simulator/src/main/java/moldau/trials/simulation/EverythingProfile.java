@@ -123,6 +123,7 @@ final class EverythingProfile {
         faults.addAll(Fault.changes(seed, troubles, nanos));
         faults.addAll(Fault.sicknesses(seed, troubles, nanos));
         faults.addAll(Fault.strains(seed, troubles, nanos));
+        faults.addAll(FileFaults.drawn(seed, profile, nanos));
         for (Fault each : Fault.tendings(seed, profile, nanos)) {
             faults.add(each);
             sequel(seed, profile, each).filter(next -> next.atNanos() < nanos).ifPresent(faults::add);

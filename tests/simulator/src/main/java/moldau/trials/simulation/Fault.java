@@ -33,9 +33,6 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
     private static final int LIMPING_ONE_IN = 4;
     /// It takes seconds to notice that a node is slow.
     private static final int LIMP_LASTS_MS = 5000;
-    private static final int FILE_LOSSES_FROM = 1_180_000;
-    private static final int FILE_LOSS_EVERY_MS = 4000;
-    private static final int LOSES_FILES_ONE_IN = 3;
     private static final int TENDING_FROM = 1_200_000;
     private static final int RETIRE_EVERY_MS = 6000;
     private static final int RETIRED_ONE_IN = 3;
@@ -126,12 +123,6 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
     static boolean isRotten(long seed, Profile profile) {
         return profile.storage().replicas() > 2 && !profile.shape().isEverything() && !profile.shape().hasFocus()
                 && new Chance(seed, "rotten", 0).below(ROTTEN_ONE_IN) == 0;
-    }
-
-    /// What befalls single files in some seeds, numbered so that no other changes its number.
-    static List<Fault> fileLosses(long seed, Profile.Troubles troubles, long untilNanos) {
-        if (new Chance(seed, "file losses", 0).below(LOSES_FILES_ONE_IN) > 0) return List.of();
-        return drawn(seed, "file loss", FILE_LOSSES_FROM, FaultKind.OF_FILES, FILE_LOSS_EVERY_MS, troubles, untilNanos);
     }
 
     /// The floods of some seeds, numbered so that no other changes its number.

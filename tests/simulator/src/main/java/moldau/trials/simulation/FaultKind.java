@@ -85,6 +85,14 @@ public enum FaultKind {
     SPOIL_INDEXES("F111", 3, On.MACHINE),
     /// A bit flips in the committed part of the metadata log.
     SPOIL_METADATA("F112", 1, On.MACHINE),
+    /// The directory of the metadata log is deleted. Drawn apart, see [FileHarm].
+    LOSE_METADATA("F113", 1, On.MACHINE),
+    /// Offset and time indexes are damaged under a running broker. Drawn apart, see [IndexHarm].
+    SPOIL_SEARCH_INDEXES("F114", 1, On.MACHINE),
+    /// As [#ROT], in a segment that has been compacted. Drawn apart, see [CompactedRot].
+    ROT_COMPACTED("F115", 1, On.MACHINE),
+    /// The brokers fail one after the other, and the last one stays away. Drawn apart, see [UncleanElections].
+    LOSE_LAST_LEADER("F116", 1, On.CLUSTER),
     /// A broker is asked for more than it can send, see [Flood]. Drawn apart, in some seeds.
     FLOOD("F64", 1, On.CLUSTER),
     /// A member of the group does not poll for longer than `max.poll.interval.ms`.
@@ -170,7 +178,7 @@ public enum FaultKind {
     static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
             RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE, RUN_APACHE, OMIT_STORE, WILD_SETTINGS, WILD_FILE, WRONG_NUMBERS,
-            CROWD, LARGE_BATCH, LEAP_CLOCKS);
+            CROWD, LARGE_BATCH, LEAP_CLOCKS, LOSE_METADATA, SPOIL_SEARCH_INDEXES, ROT_COMPACTED, LOSE_LAST_LEADER);
 
     /// Whom it befalls.
     enum On { MACHINE, ANY_HOST, TWO_HOSTS, ALL, CLUSTER }

@@ -10,6 +10,7 @@ import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.log.SmallFile;
+import moldau.state.cluster.ClusterImage;
 import moldau.wire.batch.Batches;
 
 /// Deletes and damages single files of a machine while its node is down, as a file system check or an incomplete copy
@@ -18,27 +19,16 @@ final class FileHarm {
     private static final long SHUTDOWN_NANOS = 1_000_000_000L;
     private static final long LOOK_NANOS = 200_000_000L;
     private static final Path METADATA = new Path("__cluster_metadata-0");
+    private static final Path MARK = new Path("moldau-committed");
+    private static final int MARK_BYTES = 38;
+    private static final Path ASIDE = new Path("metadata.aside");
     private static final int OFFSET_DIGITS = 20;
 
     private final Stage stage;
     private final Budget budget;
     private final Aftermath aftermath;
     /// Null while no segment awaits its repair.
-    private LostSegment lost;
-
-    private record LostSegment(Machine machine, Machine.Home home) {
-        boolean isRepaired() {
-            if (!machine.disks().contains(home.disk())) return true;
-            return machine.isReady() && machine.look(() -> home.disk().list(home.directory()).stream()
-                    .map(each -> each.name().split("-")).filter(parts -> parts.length > 4 && parts[1].equals("seal"))
-                    .allMatch(parts -> isWhole(Long.parseLong(parts[2]), parts[4])));
-        }
-
-        private boolean isWhole(long base, String sealedBytes) {
-            ByteBuffer bytes = SmallFile.bytes(home.disk(), home.directory().child("%020d.log".formatted(base)));
-            return bytes != null && !sealedBytes.equals("lost") && bytes.remaining() >= Integer.parseInt(sealedBytes);
-        }
-    }
+    private DamagedReplica lost;
 
     FileHarm(Stage stage, Budget budget, Aftermath aftermath) {
         this.stage = stage;
@@ -52,29 +42,33 @@ final class FileHarm {
         if (!machine.isReady() || losesRecords && !budget.comparesLogs()) return false;
         if (losesRecords ? !budget.mayLoseDisk(machine) : !budget.mayEnd(machine)) return false;
         var chance = new Chance(stage.plan().seed(), "files", fault.number());
+        ClusterImage image = machine.image();
         if (chance.below(2) == 0) machine.stop();
         aftermath.lasting(SHUTDOWN_NANOS, machine, () -> {
             machine.end();
             boolean areDisksWell = !machine.isFailingSync()
                     && machine.disks().stream().noneMatch(each -> each.ills().isFailing());
-            if (areDisksWell) harm(fault.kind(), machine, chance);
+            if (areDisksWell) harm(fault.kind(), machine, logs(machine, image), chance);
             machine.revive();
         });
         return true;
     }
 
-    private void harm(FaultKind kind, Machine machine, Chance chance) {
+    private void harm(FaultKind kind, Machine machine, List<DamagedReplica> logs, Chance chance) {
         switch (kind) {
-            case LOSE_SEGMENT -> loseSegment(machine, chance);
-            case SPOIL_INDEXES -> logs(machine).forEach(each -> spoilIndexes(each, chance));
+            case LOSE_SEGMENT -> loseSegment(logs, chance);
+            case SPOIL_INDEXES -> logs.forEach(each -> spoilIndexes(each.home(), chance));
             case SPOIL_METADATA -> spoilMetadata(machine, chance);
+            case LOSE_METADATA -> loseMetadata(machine);
             default -> throw new AssertionError(kind);
         }
     }
 
-    private List<Machine.Home> logs(Machine machine) {
+    private List<DamagedReplica> logs(Machine machine, ClusterImage image) {
         return Stream.concat(stage.partitions().stream(), Accounts.partitions().stream())
-                .map(each -> machine.home(each, null)).filter(each -> !each.directory().name().contains(".")).toList();
+                .filter(each -> image.topic(each.topic()) != null)
+                .map(each -> new DamagedReplica(machine, each, image.topic(each.topic()).id()))
+                .filter(each -> !each.home().directory().name().contains(".")).toList();
     }
 
     private static List<Path> files(Machine.Home home, String suffix) {
@@ -85,14 +79,14 @@ final class FileHarm {
         return Long.parseLong(file.name().substring(0, OFFSET_DIGITS));
     }
 
-    private void loseSegment(Machine machine, Chance chance) {
-        List<Machine.Home> logs = logs(machine).stream().filter(each -> !files(each, ".log").isEmpty()).toList();
+    private void loseSegment(List<DamagedReplica> all, Chance chance) {
+        List<DamagedReplica> logs = all.stream().filter(each -> !files(each.home(), ".log").isEmpty()).toList();
         if (logs.isEmpty() || lost != null) return;
-        Machine.Home home = logs.get(chance.below(logs.size()));
+        lost = logs.get(chance.below(logs.size()));
+        Machine.Home home = lost.home();
         List<Path> segments = files(home, ".log");
         shortenOrDelete(home.disk(), segments.get(chance.below(segments.size())), chance);
-        lost = new LostSegment(machine, home);
-        budget.underWay(machine);
+        budget.underWay(lost.machine());
         awaitRepair();
     }
 
@@ -103,14 +97,14 @@ final class FileHarm {
                 return;
             }
             stage.reached().saw("a lost segment was repaired");
-            budget.over(lost.machine);
+            budget.over(lost.machine());
             lost = null;
         });
     }
 
     /// Empty if every lost segment is repaired.
     String whatIsLost() {
-        return lost == null || lost.isRepaired() ? "" : lost.machine + " lacks a segment of " + lost.home.directory();
+        return lost == null || lost.isRepaired() ? "" : lost + " lacks a segment";
     }
 
     private void spoilIndexes(Machine.Home home, Chance chance) {
@@ -129,28 +123,56 @@ final class FileHarm {
     /// A broker fetches the log again. A controller must refuse to start, and then gets the bit back.
     private void spoilMetadata(Machine machine, Chance chance) {
         var home = new Machine.Home(machine.disk(), METADATA);
-        ByteBuffer mark = SmallFile.bytes(home.disk(), METADATA.child("moldau-committed"));
-        if (mark == null || mark.remaining() < 2 * Long.BYTES || mark.getLong(0) != ~mark.getLong(Long.BYTES)) return;
+        long committedEnd = committedEnd(home.disk());
         long snapshotEnd = files(home, ".checkpoint").stream().mapToLong(FileHarm::offsetOf).max().orElse(0);
+        if (committedEnd == 0 || files(home, ".log").isEmpty()) return;
         Path segment = files(home, ".log").getLast();
         var lastBytes = new ArrayList<Integer>();
         for (Batches all = new Batches().over(SmallFile.bytes(home.disk(), segment)); all.next(); ) {
-            if (all.batch().nextOffset() > mark.getLong(0)) break;
+            if (all.batch().nextOffset() > committedEnd) break;
             if (all.batch().baseOffset() >= snapshotEnd) lastBytes.add(all.position() - 1);
-            if (all.batch().nextOffset() == mark.getLong(0)) break;
+            if (all.batch().nextOffset() == committedEnd) break;
         }
         if (lastBytes.isEmpty()) return;
         int position = lastBytes.get(chance.below(lastBytes.size()));
         flip(home.disk(), segment, position);
         if (!machine.isController()) return;
+        expectRefusal(machine);
+        flip(home.disk(), segment, position);
+    }
+
+    /// A broker fetches the log again. The only controller must refuse to start, and then gets the directory back. One
+    /// of several voters keeps it, because without `quorum-state` it could vote twice.
+    private void loseMetadata(Machine machine) {
+        SimDisk disk = machine.disk();
+        if (!disk.exists(METADATA) || committedEnd(disk) == 0) return;
+        if (!machine.isController()) {
+            disk.list(METADATA).forEach(disk::delete);
+            disk.delete(METADATA);
+            stage.reached().saw("a broker lost its metadata log");
+        } else if (stage.profile().shape().controllers() == 1) {
+            disk.rename(METADATA, ASIDE);
+            if (expectRefusal(machine)) disk.rename(ASIDE, METADATA);
+        }
+        disk.syncDirectory(Path.ROOT);
+    }
+
+    /// @return 0 if the node has not noted how far its metadata log is committed
+    private static long committedEnd(SimDisk disk) {
+        ByteBuffer mark = SmallFile.bytes(disk, MARK);
+        boolean isIntact = mark != null && mark.remaining() == MARK_BYTES
+                && mark.getLong(0) == ~mark.getLong(Long.BYTES);
+        return isIntact ? mark.getLong(0) : 0;
+    }
+
+    private boolean expectRefusal(Machine machine) {
         try {
             machine.revive();
-            stage.verdict().check(!machine.isUp(), "I44", machine + " has started with a damaged metadata log");
         } catch (DirectoryRefused _) {
             stage.reached().saw("a controller refused its metadata log");
             machine.end();
         }
-        flip(home.disk(), segment, position);
+        return stage.verdict().check(!machine.isUp(), "I44", machine + " has started with a damaged metadata log");
     }
 
     private void shortenOrDelete(SimDisk disk, Path path, Chance chance) {

@@ -19,7 +19,9 @@ public enum Focus {
     /// A healthy cluster with default timeouts has one fault, and writes must go on soon.
     FAILOVER,
     /// The same cluster has only hiccups, which must change no leader.
-    JITTERY;
+    JITTERY,
+    /// The last complete replica stays away, and another is elected automatically or by an operator.
+    UNCLEAN;
 
     /// Whether its runs are drawn by [FailoverProfile].
     boolean hasDefaultTimeouts() {

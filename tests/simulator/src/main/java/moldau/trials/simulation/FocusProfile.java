@@ -14,6 +14,8 @@ final class FocusProfile {
     /// The cluster and its topics come up before the first fault.
     private static final long CALM_NANOS = 2 * SECOND;
     private static final int SECONDS = 14;
+    /// Long enough for several outages, so that logs diverge more than once.
+    private static final int UNCLEAN_SECONDS = 45;
     private static final int SNAPSHOT_BYTES = 2048;
     private static final int OWN_FROM = 2_000_000;
     private static final List<FaultKind> USUAL = List.of(FaultKind.KILL, FaultKind.CUT_POWER, FaultKind.STOP,
@@ -40,7 +42,8 @@ final class FocusProfile {
         var chance = new Chance(seed, "focus", 1);
         var troubles = new Profile.Troubles(
                 USUAL, 500 << chance.below(4), 150 << chance.below(4), 3000 * chance.below(2), List.of(), 0);
-        var profile = new Profile(shape, storage, like.load(), troubles, like.weather(), SECONDS);
+        var profile = new Profile(shape, storage, like.load(), troubles, like.weather(),
+                shape.focus() == Focus.UNCLEAN ? UNCLEAN_SECONDS : SECONDS);
         return shape.focus().isWild() ? WildProfile.of(seed, profile) : profile;
     }
 
@@ -57,7 +60,7 @@ final class FocusProfile {
         switch (profile.shape().focus()) {
             // Leadership soon returns to a broker that was restarted, whatever it runs as.
             case MIGRATING -> into.put("leader.imbalance.check.interval.seconds", "1");
-            case FOREIGN -> into.putAll(StorelessBroker.SETTINGS);
+            case FOREIGN, UNCLEAN -> into.putAll(StorelessBroker.SETTINGS);
             case BACKLOGGED -> {
                 into.putAll(StorelessBroker.SETTINGS);
                 into.putAll(WaitingJobs.settings(seed));
@@ -84,6 +87,13 @@ final class FocusProfile {
         } else {
             faults.addAll(Fault.drawn(seed, troubles, nanos));
             faults.addAll(Fault.ambushes(seed, troubles, nanos));
+        }
+        if (focus != Focus.FILLING || restarts(seed) == Restarts.OFTEN) {
+            faults.addAll(FileFaults.drawn(seed, profile, nanos));
+        }
+        if (focus == Focus.UNCLEAN) {
+            faults.addAll(Fault.drawn(seed, "outage", OWN_FROM, List.of(FaultKind.LOSE_LAST_LEADER), 1000, troubles,
+                    nanos));
         }
         if (focus == Focus.MIGRATING) {
             faults.addAll(Fault.drawn(seed, "migration", OWN_FROM, OF_MIGRATION, 1500, troubles, nanos));

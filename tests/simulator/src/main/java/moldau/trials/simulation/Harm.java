@@ -1,5 +1,6 @@
 package moldau.trials.simulation;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Witness;
@@ -22,6 +23,10 @@ final class Harm {
     private final LifeHarm lives;
     private final DiskHarm disks;
     private final FileHarm files;
+    private final IndexHarm indexes;
+    private final CompactedRot compactedRot;
+    /// Damage to indexes must change nothing. It gets no events of its own, so that a seed runs the same without it.
+    private final ArrayDeque<Fault> withoutEvents = new ArrayDeque<>();
     private final LimpHarm limps;
     private final Flood flood;
     private final Operators operators;
@@ -29,7 +34,8 @@ final class Harm {
     private final List<Fault> done = new ArrayList<>();
 
     /// @param residents machines and clients, in a fixed order
-    Harm(Stage stage, Cluster cluster, List<Resident> residents, Operators operators, Scenarios scenarios) {
+    Harm(Stage stage, Cluster cluster, ReplicaLedger replicas, List<Resident> residents, Operators operators,
+            Scenarios scenarios) {
         this.stage = stage;
         this.universe = stage.universe();
         this.cluster = cluster;
@@ -43,6 +49,8 @@ final class Harm {
         this.lives = new LifeHarm(stage, cluster, budget, aftermath, operators.operator());
         this.disks = new DiskHarm(stage, budget, aftermath);
         this.files = new FileHarm(stage, budget, aftermath);
+        this.indexes = new IndexHarm(stage, replicas);
+        this.compactedRot = new CompactedRot(stage, cluster, replicas, budget, aftermath);
         this.limps = new LimpHarm(stage, cluster, aftermath);
         this.flood = new Flood(stage);
         this.ambush = new Ambush(universe, lives::strike);
@@ -50,7 +58,15 @@ final class Harm {
 
     void schedule(List<Fault> faults) {
         for (Fault each : faults) {
-            aftermath.later(each.atNanos() - universe.nowNanos(), () -> happen(each));
+            if (each.kind() == FaultKind.SPOIL_SEARCH_INDEXES) withoutEvents.add(each);
+            else aftermath.later(each.atNanos() - universe.nowNanos(), () -> happen(each));
+        }
+    }
+
+    /// Called ten times a second.
+    void look() {
+        while (!withoutEvents.isEmpty() && withoutEvents.peek().atNanos() <= universe.nowNanos()) {
+            happen(withoutEvents.remove());
         }
     }
 
@@ -92,7 +108,13 @@ final class Harm {
             case AMBUSH -> ambush.lie(fault, machine);
             case DELAY, ISOLATE_ONE_WAY, CUT_FROM_BROKERS, HANG_LOOP, LIMP_LOOP, LIMP_DISK ->
                     limps.happen(fault, machine);
-            case LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA -> {
+            case SPOIL_SEARCH_INDEXES -> {
+                return indexes.happen(fault, machine);
+            }
+            case ROT_COMPACTED -> {
+                return compactedRot.happen(fault, machine);
+            }
+            case LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA, LOSE_METADATA -> {
                 return files.happen(fault, machine);
             }
             case CUT_POWER, STOP, RETIRE, CRASH_LOOP -> {
@@ -159,7 +181,7 @@ final class Harm {
 
     /// What nobody has mended; empty if nothing.
     String whatIsRotten() {
-        return disks.whatIsRotten() + files.whatIsLost();
+        return disks.whatIsRotten() + compactedRot.whatIsRotten() + files.whatIsLost();
     }
 
     /// Nothing is broken any more, and nothing will be.

@@ -29,7 +29,7 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         faults.addAll(Fault.limps(seed, untilNanos));
         faults.addAll(Fault.retirements(seed, profile, untilNanos));
         faults.addAll(Fault.rots(seed, profile, untilNanos));
-        faults.addAll(Fault.fileLosses(seed, profile.troubles(), untilNanos));
+        faults.addAll(FileFaults.drawn(seed, profile, untilNanos));
         faults.addAll(Fault.floods(seed, profile.troubles(), untilNanos));
         faults.addAll(Fault.upgrades(seed, profile, untilNanos));
         faults.addAll(Fault.votings(seed, profile, untilNanos));
@@ -43,6 +43,10 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         if (profile.shape().isEverything() || profile.shape().hasFocus()) return false;
         return profile.shape().isChanging() || profile.shape().isVoting() || Fault.isConfigured(seed)
                 || release().isOld();
+    }
+
+    boolean has(FaultKind kind) {
+        return faults.stream().anyMatch(each -> each.kind() == kind);
     }
 
     /// What the cluster begins with; also if its upgrades are left out.

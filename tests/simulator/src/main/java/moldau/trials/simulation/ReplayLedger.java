@@ -193,7 +193,7 @@ final class ReplayLedger implements Witness {
         return starts;
     }
 
-    private static List<Batch> whole(LogFiles files, Log log) {
+    static List<Batch> whole(LogFiles files, Log log) {
         // A follower may have copied gaps that its own cleaner has not reached.
         long cleanEnd = log.settings().compacts() ? log.endOffset() : log.cleanEnd();
         return files.batches(log.startOffset(), log.endOffset(), cleanEnd);

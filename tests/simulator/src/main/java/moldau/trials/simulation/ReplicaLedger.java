@@ -1,6 +1,8 @@
 package moldau.trials.simulation;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import moldau.base.Witness;
@@ -10,12 +12,13 @@ import moldau.broker.partition.Partition;
 import moldau.client.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
 import moldau.trials.wild.WildTopics;
 
 /// One life of one machine leads in an epoch (I15). A follower takes nothing for committed that no leader
 /// committed (I16). What a leader commits every replica in sync holds, as the metadata says who that is (I14, I17), and
 /// they are enough (I18): looked up in the files of their disks, with fsync on their platters, when
-/// the high watermark moves.
+/// the high watermark moves. The [UncleanLedger] does that for the topics that have unclean elections.
 final class ReplicaLedger implements Witness {
     /// Of so many moves one is looked at.
     private static final int EVERY = 4;
@@ -57,6 +60,7 @@ final class ReplicaLedger implements Witness {
         if (WildTopics.has(name.topic())) return;
         if (what.equals("committed")) {
             ends.merge(log, a, Math::max);
+            if (UncleanElections.isOwn(name)) return;
             if (++moves % EVERY == 0) committed(partition, name, a - 1, (int) b);
         } else {
             long end = ends.getOrDefault(log, 0L);
@@ -75,6 +79,19 @@ final class ReplicaLedger implements Witness {
     /// The replica that a host told of last; null if it never had one.
     Partition held(SimHost host, LogId log) {
         return known.get(new Known(host.name(), log));
+    }
+
+    /// The replicas that a machine has held last of the partitions that are assigned to it, in a fixed order.
+    List<Partition> heldBy(Machine machine) {
+        var all = new ArrayList<Partition>();
+        for (var entry : machine.image().topics()) {
+            TopicImage topic = entry.getValue();
+            for (int i = 0; i < topic.partitionCount(); i++) {
+                Partition held = held(machine.host(), new LogId(topic.id(), i));
+                if (held != null && !held.isGone() && topic.partition(i).replicas().has(machine.id())) all.add(held);
+            }
+        }
+        return all;
     }
 
     /// The highest offset before which any leader took a log for committed.
@@ -109,7 +126,7 @@ final class ReplicaLedger implements Witness {
     /// The metadata says who is in sync: all of them have what any leader committed (I14).
     void inSync(LogId log, TopicPartition name, PartitionImage partition) {
         long end = ends.getOrDefault(log, 0L);
-        if (end == 0) return;
+        if (end == 0 || UncleanElections.isOwn(name)) return;
         boolean fsync = stage.profile().storage().fsync();
         for (int i = 0; i < partition.isr().size(); i++) {
             int id = partition.isr().get(i);

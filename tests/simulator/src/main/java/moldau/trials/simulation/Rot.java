@@ -58,12 +58,17 @@ final class Rot {
             }
             if (segments.isEmpty()) return null;
             Path path = segments.get(chance.below(segments.size()));
-            byte[] all = read(home.disk(), path, 0, Integer.MAX_VALUE);
-            byte[] bytes = Arrays.copyOf(all, bytesBefore(all, stage.ledger().acknowledgedEnd(of)));
-            if (bytes.length == 0) return null;
-            return chance.below(2) == 0 ? bit(machine, home.disk(), path, bytes, chance)
-                    : sector(machine, home.disk(), path, bytes, chance);
+            return inSegment(machine, home.disk(), path, stage.ledger().acknowledgedEnd(of), chance);
         });
+    }
+
+    /// As [#draw], in the batches of one segment that lie below `endOffset`.
+    static Rot inSegment(Machine machine, SimDisk disk, Path path, long endOffset, Chance chance) {
+        byte[] all = read(disk, path, 0, Integer.MAX_VALUE);
+        byte[] bytes = Arrays.copyOf(all, bytesBefore(all, endOffset));
+        if (bytes.length == 0) return null;
+        return chance.below(2) == 0 ? bit(machine, disk, path, bytes, chance)
+                : sector(machine, disk, path, bytes, chance);
     }
 
     private static Rot bit(Machine machine, SimDisk disk, Path path, byte[] bytes, Chance chance) {

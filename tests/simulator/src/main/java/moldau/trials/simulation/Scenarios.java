@@ -18,6 +18,7 @@ final class Scenarios implements FocusScenario {
             case FILLING -> List.of(new TopicChurn(stage, cluster));
             case WILD, OLD -> List.of(new WildScenario(stage, cluster, replicas, accounts));
             case FAILOVER -> List.of(new ResumedWrites(stage, cluster));
+            case UNCLEAN -> List.of(new UncleanElections(stage, cluster));
             case JITTERY -> List.of(new SteadyLeaders(stage, cluster));
         };
     }

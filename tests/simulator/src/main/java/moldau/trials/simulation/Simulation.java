@@ -74,7 +74,7 @@ public final class Simulation {
         if (operators.accounts() != null) residents.addAll(operators.accounts().clients());
         if (operators.everything() != null) residents.addAll(operators.everything().clients());
         this.scenarios = new Scenarios(stage, cluster, replicas, residents, operators.accounts());
-        this.harm = new Harm(stage, cluster, residents, operators, scenarios);
+        this.harm = new Harm(stage, cluster, replicas, residents, operators, scenarios);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
         this.replays = new ReplayLedger(stage, cluster, replicas);
@@ -198,6 +198,7 @@ public final class Simulation {
         if (operators.everything() != null) operators.everything().look();
         scenarios.look();
         replays.look();
+        harm.look();
         if (done.getAsBoolean()) over[0] = true;
         else universe.after(LOOK_NANOS, () -> look(done, over, end));
     }

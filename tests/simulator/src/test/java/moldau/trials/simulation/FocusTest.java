@@ -80,4 +80,9 @@ class FocusTest {
         assertHolds(Focus.OLD, 2, "the cluster has aged", "a sequence wrapped",
                 "fault " + FaultKind.LEAP_CLOCKS.code());
     }
+
+    @Test
+    void anUncleanElectionLosesOnlyWhatNoRunningReplicaHas() {
+        assertHolds(Focus.UNCLEAN, 0, "an unclean election had a choice", "an unclean election lost records");
+    }
 }

@@ -1,9 +1,11 @@
 package moldau.trials.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +13,11 @@ import moldau.base.Path;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.log.SmallFile;
 import moldau.wire.Errors;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.AclPermission;
+import moldau.wire.acl.PatternType;
+import moldau.wire.acl.ResourceType;
+import moldau.wire.message.CreateAclsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,5 +144,82 @@ class LostFilesTest extends ReplicasFixture {
         kill(CONTROLLER);
         disk(CONTROLLER).delete(METADATA);
         assertThrows(DirectoryRefused.class, () -> start(CONTROLLER));
+    }
+
+    @Test
+    void aBrokerFetchesAMissingMetadataDirectoryAndTheOnlyControllerRefusesToStart() {
+        create();
+        List<String> all = write(0, 3);
+        stop(3, CONTROLLER);
+        var aside = new Path("metadata.aside");
+        for (int id : List.of(3, CONTROLLER)) disk(id).rename(METADATA.parent(), aside);
+        String why = assertThrows(DirectoryRefused.class, () -> start(CONTROLLER)).getMessage();
+        assertTrue(why.contains("__cluster_metadata-0 is missing"), why);
+        kill(CONTROLLER);
+        disk(CONTROLLER).rename(aside, METADATA.parent());
+        start(CONTROLLER, 3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aControllerThatIsFormattedAgainStartsEmpty() {
+        create();
+        kill(1, 2, 3, CONTROLLER);
+        disk(CONTROLLER).list(METADATA.parent()).forEach(disk(CONTROLLER)::delete);
+        disk(CONTROLLER).delete(new Path("meta.properties"));
+        assertDoesNotThrow(() -> start(CONTROLLER));
+    }
+
+    /// Compaction leaves a gap before each batch, so no other replica's batch is known to fit into the damage.
+    private List<String> createCompacted() {
+        settings.put("moldau.scrub.interval.ms", "2000");
+        create("cleanup.policy=compact", "min.cleanable.dirty.ratio=0");
+        for (int i = 0; i < 60; i++) write("k" + i / 2, "v" + i);
+        universe.run(5 * SECOND);
+        return read(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aReplicaWithACorruptCompactedSegmentIsCopiedAgain(int broker) {
+        List<String> all = createCompacted();
+        flip(broker, files(broker, ".log").getFirst(), 67);
+        universe.run(15 * SECOND);
+        assertAllServe(all);
+    }
+
+    @Test
+    void noReplicaIsDiscardedWhileEveryOtherIsCorruptToo() {
+        List<String> all = createCompacted();
+        for (int id = 1; id <= 3; id++) flip(id, files(id, ".log").get(id - 1), 67);
+        universe.run(20 * SECOND);
+        flip(3, files(3, ".log").get(2), 67);
+        universe.run(30 * SECOND);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aRepairNeedsClusterActionAndNoRightToRead() {
+        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        settings.put("allow.everyone.if.no.acl.found", "true");
+        create();
+        write(0, 60);
+        addAcl(ResourceType.TOPIC, TOPIC, "*", AclPermission.DENY);
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, fetch(1, 0).errorCode());
+        stop(3);
+        Path lost = files(3, ".log").get(1);
+        ByteBuffer bytes = SmallFile.bytes(disk(3), lost);
+        disk(3).delete(lost);
+        start(3);
+        await(() -> bytes.equals(SmallFile.bytes(disk(3), lost)));
+        assertEquals(Errors.NONE, fetchForRepair(1));
+        addAcl(ResourceType.CLUSTER, "kafka-cluster", "*", AclPermission.ALLOW);
+        addAcl(ResourceType.CLUSTER, "kafka-cluster", "client", AclPermission.DENY);
+        assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, fetchForRepair(1));
+    }
+
+    private void addAcl(ResourceType type, String name, String host, AclPermission permission) {
+        askController(new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(type.code(), name,
+                PatternType.LITERAL.code(), "User:*", host, AclOperation.ALL.code(), permission.code()))));
     }
 }

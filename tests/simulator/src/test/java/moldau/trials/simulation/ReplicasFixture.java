@@ -25,6 +25,7 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.fetch.LogStates;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.Directories;
@@ -198,6 +199,16 @@ abstract class ReplicasFixture {
         var request = FetchRequest.DEFAULT.withIsolationLevel((byte) 1).withMinBytes(1).withMaxWaitMs(500)
                 .withTopics(List.of(new FetchRequest.Topic(TOPIC, Uuid.ZERO, List.of(row))));
         return ((FetchResponse) ask(broker, request)).responses().getFirst().partitions().getFirst();
+    }
+
+    /// The error that a client gets which fetches as a broker does for a repair.
+    short fetchForRepair(int broker) {
+        var row = FetchRequest.Partition.DEFAULT.withPartitionMaxBytes(1 << 20);
+        var answer = links.ask(new Endpoint("node" + broker, 9092), FetchRequest.DEFAULT
+                .withReplicaState(new FetchRequest.ReplicaState(LogStates.INSPECTING_REPLICA, -1))
+                .withTopics(List.of(new FetchRequest.Topic(TOPIC, topicId(), List.of(row)))));
+        await(answer::isDone);
+        return ((FetchResponse) answer.join()).responses().getFirst().partitions().getFirst().errorCode();
     }
 
     /// What a `read_committed` consumer that retries gets from a broker, as `key=value`.
