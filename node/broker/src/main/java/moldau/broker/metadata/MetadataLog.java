@@ -124,8 +124,9 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
             return open(world, disk, hints, settings);
         } catch (Malformed | DiskFault failure) {
             boolean isDamage = !(failure instanceof DiskFault fault) || fault.kind() == DiskFault.Kind.ROTTEN;
+            if (!isDamage) throw failure;
             // Without a mark, the recovery of a controller's log would take the damage for a torn write.
-            if (!isDamage || settings.mayVote() && CommitMark.read(disk, CommitMark.FILE, settings.directoryId()) == 0) {
+            if (settings.mayVote() && CommitMark.read(disk, CommitMark.FILE, settings.directoryId()) == 0) {
                 throw failure;
             }
             return open(world, disk, OpeningHints.unclean(hints.nowMs()), settings);
