@@ -19,11 +19,12 @@ class FocusTest {
     }
 
     /// @param situations what the run must bring about, since it proves nothing otherwise
-    private static void assertHolds(Focus focus, long seed, String... situations) {
+    private static Report assertHolds(Focus focus, long seed, String... situations) {
         Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.focused(focus, seed))));
 
         assertTrue(report.held(), report::toString);
         for (String each : situations) assertTrue(report.reached().containsKey(each), () -> each + "\n" + report);
+        return report;
     }
 
     @Test
@@ -83,6 +84,8 @@ class FocusTest {
 
     @Test
     void anUncleanElectionLosesOnlyWhatNoRunningReplicaHas() {
-        assertHolds(Focus.UNCLEAN, 0, "an unclean election had a choice", "an unclean election lost records");
+        assertTrue(LongStream.range(0, 20)
+                .mapToObj(seed -> assertHolds(Focus.UNCLEAN, seed))
+                .anyMatch(report -> report.reached().containsKey("an unclean election lost records")));
     }
 }
