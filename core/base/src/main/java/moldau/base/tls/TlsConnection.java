@@ -16,13 +16,14 @@ import moldau.base.Loop;
 import moldau.base.MemoryShare;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
+import moldau.base.TurnEndTask;
 
 /// One encrypted connection on its loop, between the one below, which carries sealed records, and
 /// whoever uses it.
 ///
 /// ```text
-///   opened ──handshake──► safe ──────► told of as open, bytes both ways ──► over
-///      `── refused, too slow ──► unsafe: nobody was told of it ────────────►
+///   CONNECTING ──► HANDSHAKING ──► OPEN ──► CLOSING
+///        └──────────────┴───────────┴──────────┴──► CLOSED
 /// ```
 final class TlsConnection implements Connection, Connection.Events {
     /// More than one record at a time is worth a larger buffer once somebody is known.
@@ -50,9 +51,15 @@ final class TlsConnection implements Connection, Connection.Events {
     private final Supplier<SSLEngine> engines;
     private final Above above;
     private final Unsealed unsealed = new Unsealed();
+    private final TurnEndTask sealing = new TurnEndTask(this::sealNow);
+    private final TurnEndTask resumption = new TurnEndTask(this::goOn);
+    private State state = State.CONNECTING;
+    private Input input = Input.UNCHECKED;
+    private EngineUse engineUse = EngineUse.IDLE;
     private Connection below;
     private Loop loop;
     private SSLEngine engine;
+    /// Null unless the handshake has succeeded.
     private Events user;
     private Loop.Timer timer;
     /// What came and is not opened, and what was opened and not taken.
@@ -61,20 +68,50 @@ final class TlsConnection implements Connection, Connection.Events {
     private Sealed leaving;
     private String certifiedName = "";
     private String trouble = "";
-    private boolean working;
-    private boolean advancing;
     private boolean paused;
-    private boolean closing;
-    private boolean over;
-    private boolean willSeal;
-    private boolean willGoOn;
     private boolean owesSent;
-    private boolean spokeTls;
     /// Whether we have connected, or the peer is a node: there are few of these, so their records are not charged.
     private boolean isPreferred;
     private long chargedBytes;
-    /// The other end has said its last word; what came before it may not have been taken yet.
-    private boolean peerEnded;
+
+    private enum State {
+        /// The TCP connection is not open yet.
+        CONNECTING,
+        HANDSHAKING,
+        OPEN,
+        /// What is queued is still sent, and what arrives is dropped.
+        CLOSING,
+        /// The TCP connection may stay open a little longer, so that the peer can read the last records.
+        CLOSED;
+
+        boolean mayFollow(State origin) {
+            return switch (this) {
+                case CONNECTING -> false;
+                case HANDSHAKING -> origin == CONNECTING;
+                case OPEN -> origin == HANDSHAKING;
+                case CLOSING -> origin == OPEN;
+                case CLOSED -> origin != CLOSED;
+            };
+        }
+    }
+
+    /// What the peer has sent so far.
+    private enum Input {
+        /// Nothing has shown yet that the peer speaks TLS.
+        UNCHECKED,
+        RECORDS,
+        /// The peer has sent `close_notify`. The user may not have taken all that came before it.
+        ENDED
+    }
+
+    /// Who drives the `SSLEngine`.
+    private enum EngineUse {
+        IDLE,
+        /// [#advance] is running, and must not be entered again from the user's callbacks.
+        ADVANCING,
+        /// A worker thread runs the engine's delegated tasks.
+        DELEGATED
+    }
 
     /// Who is told what becomes of a connection.
     interface Above {
@@ -93,6 +130,29 @@ final class TlsConnection implements Connection, Connection.Events {
         this.above = above;
     }
 
+    private void enter(State next) {
+        assert next.mayFollow(state) : state + " to " + next;
+        state = next;
+    }
+
+    private void transition(Input from, Input to) {
+        assert input == from : input + " to " + to;
+        input = to;
+    }
+
+    private void transition(EngineUse from, EngineUse to) {
+        assert engineUse == from : engineUse + " to " + to;
+        engineUse = to;
+    }
+
+    private boolean isClosed() {
+        return state == State.CLOSED;
+    }
+
+    private boolean isClosingOrClosed() {
+        return state == State.CLOSING || state == State.CLOSED;
+    }
+
     /// Known from the beginning where we connect, so that it can be given up before it is open.
     void below(Connection below) {
         this.below = below;
@@ -102,7 +162,8 @@ final class TlsConnection implements Connection, Connection.Events {
     public void onOpen(Connection it) {
         below = it;
         loop = it.loop();
-        if (over) return;
+        if (isClosed()) return;
+        enter(State.HANDSHAKING);
         sealed = new Pool(loop.buffers());
         opened = new Pool(loop.buffers());
         timer = loop.at(network.clock().nowNanos() + HANDSHAKE_NANOS_MAX, this::tooSlow);
@@ -124,29 +185,29 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public ByteBuffer readInto(Connection it) {
-        if (over) return null;
-        return sealed.orNew(user == null ? Sealed.RECORD_BYTES : READ_BYTES);
+        if (isClosed()) return null;
+        return sealed.orNew(state == State.HANDSHAKING ? Sealed.RECORD_BYTES : READ_BYTES);
     }
 
     @Override
     public void onBytes(Connection it, ByteBuffer borrowed) {
-        if (peerEnded) sealed.drop();
+        if (input == Input.ENDED) sealed.drop();
         else advance();
     }
 
     /// Does what the engine wants next until it needs the peer, a worker, or somebody above to take
     /// what was opened.
     private void advance() {
-        if (advancing || working || over || engine == null) return;
-        advancing = true;
+        if (engineUse != EngineUse.IDLE || state == State.CONNECTING || isClosed()) return;
+        transition(EngineUse.IDLE, EngineUse.ADVANCING);
         try {
             boolean goesOn = true;
-            while (goesOn && !over && !working) {
+            while (goesOn && !isClosed()) {
                 goesOn = switch (engine.getHandshakeStatus()) {
                     case NEED_TASK -> work();
                     case NEED_WRAP -> say() > 0;
                     case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> open();
-                    case NOT_HANDSHAKING, FINISHED -> user == null ? begin() : open();
+                    case NOT_HANDSHAKING, FINISHED -> state == State.HANDSHAKING ? begin() : open();
                 };
             }
         } catch (SSLException e) {
@@ -154,9 +215,9 @@ final class TlsConnection implements Connection, Connection.Events {
         } catch (RuntimeException | Error bug) {
             if (!endsAfter(bug)) throw bug;
         } finally {
-            advancing = false;
+            if (engineUse != EngineUse.DELEGATED) transition(EngineUse.ADVANCING, EngineUse.IDLE);
         }
-        if (over) return;
+        if (isClosed()) return;
         sealed.tidy();
         if (paused) {
             sealed.trim();
@@ -168,20 +229,20 @@ final class TlsConnection implements Connection, Connection.Events {
     /// Closes the connection if that is all that a bug costs. The engine is not asked for last words.
     private boolean endsAfter(Throwable bug) {
         if (!containsBug(bug)) return false;
-        if (over) return true;
+        if (isClosed()) return true;
         trouble = "an internal error";
         end(Reason.RESET, false);
         return true;
     }
 
     private boolean work() {
-        working = true;
+        transition(EngineUse.ADVANCING, EngineUse.DELEGATED);
         network.work().run(null, () -> {
             Runnable task;
             while ((task = engine.getDelegatedTask()) != null) task.run();
         }, loop, failure -> {
-            working = false;
-            if (over) return;
+            transition(EngineUse.DELEGATED, EngineUse.IDLE);
+            if (isClosed()) return;
             if (failure != null) fail(Reasons.of(failure));
             else advance();
         });
@@ -197,6 +258,7 @@ final class TlsConnection implements Connection, Connection.Events {
             end(Reason.OURS, false);
             return false;
         }
+        enter(State.OPEN);
         user.onOpen(this);
         return true;
     }
@@ -214,21 +276,21 @@ final class TlsConnection implements Connection, Connection.Events {
     ///
     /// @return false if there is none, or nobody takes what it holds
     private boolean open() throws SSLException {
-        if (user != null && paused) return false;
+        if (state == State.OPEN && paused) return false;
         if (sealed.isEmpty()) {
             deliver();
             return false;
         }
         ByteBuffer in = sealed.orNew(Sealed.RECORD_BYTES).flip();
-        if (!spokeTls) {
-            spokeTls = in.get(0) == HANDSHAKE || in.get(0) == ALERT;
-            if (!spokeTls) {
+        if (input == Input.UNCHECKED) {
+            if (in.get(0) != HANDSHAKE && in.get(0) != ALERT) {
                 throw new SSLException(
                         "it sent data that is not TLS; check that both sides use the same security protocol");
             }
+            transition(Input.UNCHECKED, Input.RECORDS);
         }
         // The engine wants room for a record's padding too, and the first record may find the handshake's buffer.
-        ByteBuffer out = opened.orNew(user == null ? Sealed.RECORD_BYTES : READ_BYTES);
+        ByteBuffer out = opened.orNew(state == State.HANDSHAKING ? Sealed.RECORD_BYTES : READ_BYTES);
         SSLEngineResult result;
         try {
             result = engine.unwrap(in, out);
@@ -237,7 +299,7 @@ final class TlsConnection implements Connection, Connection.Events {
         }
         return switch (result.getStatus()) {
             case OK -> {
-                boolean renegotiates = user != null && isHandshaking() && !isNewest();
+                boolean renegotiates = state != State.HANDSHAKING && isHandshaking() && !isNewest();
                 if (renegotiates) throw new SSLException("renegotiation is not allowed");
                 yield true;
             }
@@ -252,7 +314,7 @@ final class TlsConnection implements Connection, Connection.Events {
                 yield true;
             }
             case CLOSED -> {
-                peerEnded = true;
+                transition(Input.RECORDS, Input.ENDED);
                 endOnceTaken();
                 yield false;
             }
@@ -262,7 +324,7 @@ final class TlsConnection implements Connection, Connection.Events {
     /// As without TLS, who has paused hears of the end only when it reads on and has had all that came before.
     private void endOnceTaken() {
         deliver();
-        if (!over && !paused) end(Reason.ENDED, true);
+        if (!isClosed() && !paused) end(Reason.ENDED, true);
     }
 
     private boolean isHandshaking() {
@@ -282,7 +344,7 @@ final class TlsConnection implements Connection, Connection.Events {
             return;
         }
         ByteBuffer bytes = opened.orNew(Sealed.PLAIN_BYTES).flip();
-        while (bytes.hasRemaining() && !paused && !over && !closing) {
+        while (bytes.hasRemaining() && !paused && !isClosingOrClosed()) {
             ByteBuffer own = user.readInto(this);
             if (own == null) {
                 user.onBytes(this, bytes);
@@ -295,7 +357,7 @@ final class TlsConnection implements Connection, Connection.Events {
                 user.onBytes(this, own);
             }
         }
-        if (over || closing) bytes.position(bytes.limit());
+        if (isClosingOrClosed()) bytes.position(bytes.limit());
         bytes.compact();
         opened.tidy();
     }
@@ -307,40 +369,35 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public void send(Buffers.Lease lease) {
-        if (over || closing) lease.release();
+        if (isClosingOrClosed()) lease.release();
         else queue(lease);
     }
 
     @Override
     public void send(Disk.Slice slice) {
-        if (over || closing) slice.release();
+        if (isClosingOrClosed()) slice.release();
         else queue(slice);
     }
 
     private void queue(Object item) {
-        if (over || closing) return;
+        if (isClosingOrClosed()) return;
         unsealed.add(item);
         owesSent = true;
         sealAtTurnEnd();
     }
 
     private void sealAtTurnEnd() {
-        if (willSeal || user == null) return;
-        if (unsealed.isEmpty() && !closing) return;
-        willSeal = true;
-        loop.atTurnEnd(this::sealNow);
+        if (state == State.CLOSING || state == State.OPEN && !unsealed.isEmpty()) sealing.schedule(loop);
     }
 
     private void sealNow() {
-        willSeal = false;
-        if (over) return;
+        if (isClosed()) return;
         try {
             if (!unsealed.isEmpty()) sealSome();
         } catch (RuntimeException | Error bug) {
             if (!endsAfter(bug)) throw bug;
         }
-        if (over || !closing || !unsealed.isEmpty()) return;
-        end(null, true);
+        if (state == State.CLOSING && unsealed.isEmpty()) end(null, true);
     }
 
     private void sealSome() {
@@ -364,7 +421,7 @@ final class TlsConnection implements Connection, Connection.Events {
             leaving.send();
             if (lease != null) lease.release();
         }
-        if (!isPreferred && !over && aheadBytes > SEALED_BYTES_MIN && below.unsentBytes() > SEALED_BYTES_MIN) {
+        if (!isPreferred && !isClosed() && aheadBytes > SEALED_BYTES_MIN && below.unsentBytes() > SEALED_BYTES_MIN) {
             charge(below.unsentBytes());
         }
     }
@@ -402,7 +459,7 @@ final class TlsConnection implements Connection, Connection.Events {
     @Override
     public void onSent(Connection it) {
         charge(0);
-        if (over || user == null) return;
+        if (isClosed() || state == State.HANDSHAKING) return;
         if (!unsealed.isEmpty()) {
             sealAtTurnEnd();
         } else if (owesSent) {
@@ -433,20 +490,16 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public void pauseReading(boolean paused) {
-        if (this.paused == paused || over || closing) return;
+        if (this.paused == paused || isClosingOrClosed()) return;
         this.paused = paused;
-        if (paused) {
-            below.pauseReading(true);
-        } else if (!willGoOn) {
-            willGoOn = true;
-            loop.atTurnEnd(this::goOn);
-        }
+        if (paused) below.pauseReading(true);
+        else resumption.schedule(loop);
     }
 
     @Override
     public boolean canMove() {
-        boolean isAtWork = working || advancing || willSeal || willGoOn || !unsealed.isEmpty();
-        return user != null && !over && !closing && !isAtWork && below.canMove();
+        boolean isAtWork = engineUse != EngineUse.IDLE || sealing.isScheduled() || resumption.isScheduled();
+        return state == State.OPEN && !isAtWork && unsealed.isEmpty() && below.canMove();
     }
 
     @Override
@@ -462,22 +515,21 @@ final class TlsConnection implements Connection, Connection.Events {
 
     /// What waits here goes first: the end of the connection below must not overtake it.
     private void goOn() {
-        willGoOn = false;
-        if (over || paused) return;
-        if (peerEnded) {
+        if (isClosed() || paused) return;
+        if (input == Input.ENDED) {
             endOnceTaken();
             return;
         }
         if (!opened.isEmpty()) deliver();
         advance();
-        if (!over && !paused) below.pauseReading(false);
+        if (!isClosed() && !paused) below.pauseReading(false);
     }
 
     @Override
     public void close() {
-        if (over) return;
-        if (loop == null) {
-            over = true;
+        if (isClosed()) return;
+        if (state == State.CONNECTING) {
+            enter(State.CLOSED);
             below.close();
             return;
         }
@@ -486,15 +538,15 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public void closeAfterSending() {
-        if (over || closing) return;
-        closing = true;
+        if (isClosingOrClosed()) return;
+        enter(State.CLOSING);
         paused = false;
         below.pauseReading(false);
         sealAtTurnEnd();
     }
 
     private void fail(String why) {
-        if (over) return;
+        if (isClosed()) return;
         trouble = why;
         end(Reason.UNSAFE, true);
     }
@@ -502,7 +554,7 @@ final class TlsConnection implements Connection, Connection.Events {
     /// @param reason null: all was sent, and the connection below says when it is closed
     /// @param inWords whether the peer is told, by an alert that the engine has ready
     private void end(Reason reason, boolean inWords) {
-        over = true;
+        enter(State.CLOSED);
         if (timer != null) timer.cancel();
         unsealed.clear();
         if (inWords && engine != null) sayGoodbye();
@@ -524,7 +576,7 @@ final class TlsConnection implements Connection, Connection.Events {
     private void sayGoodbye() {
         engine.closeOutbound();
         try {
-            while (!working && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
+            while (engineUse != EngineUse.DELEGATED && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
                 if (say() == 0) return;
             }
         } catch (SSLException e) {
@@ -542,14 +594,15 @@ final class TlsConnection implements Connection, Connection.Events {
     @Override
     public void onClosed(Connection it, Reason reason) {
         if (loop == null) {
+            if (!isClosed()) enter(State.CLOSED);
             below = it; // who connects from another thread may not have been told yet
             above.unsafe(this, reason);
             return;
         }
         timer.cancel();
         charge(0);
-        if (over) return;
-        over = true;
+        if (isClosed()) return;
+        enter(State.CLOSED);
         unsealed.clear();
         if (user == null && trouble.isEmpty()) trouble = "the connection was closed during the TLS handshake";
         closed(reason);
