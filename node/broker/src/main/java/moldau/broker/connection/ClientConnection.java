@@ -13,6 +13,7 @@ import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
+import moldau.base.TurnEndTask;
 import moldau.base.fault.Malformed;
 import moldau.wire.conversation.FrameReader;
 import moldau.wire.message.Api;
@@ -25,6 +26,9 @@ import moldau.wire.message.Api;
 ///
 /// A connection can move to another event loop. It then starts no request until all its responses have left, so each
 /// request is read, handled and answered on one loop.
+///
+/// Beside its [Lifecycle], a connection has three independent state machines: [SaslSession], [Postponement] and
+/// [LoopMigration].
 public final class ClientConnection implements Connection.Events, Guard {
     /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
     static final int OWED_MAX = 128;
@@ -32,8 +36,6 @@ public final class ClientConnection implements Connection.Events, Guard {
     private static final int OWED_FEW = 5;
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
     static final long UNSENT_BYTES_MAX = 8 << 20;
-    /// A connection that an overloaded loop has sent back does not move again for so long.
-    static final long SENT_BACK_NANOS = 60_000_000_000L;
 
     private final BoundListener listener;
     private final Endpoint peer;
@@ -46,27 +48,24 @@ public final class ClientConnection implements Connection.Events, Guard {
     private final UnsentResponses leaving = new UnsentResponses();
     private final Presence presence = new Presence();
     private final Mute mute = new Mute(task(this::unmuted));
+    private final SaslSession session;
+    private final Postponement postponement = new Postponement();
+    private final TurnEndTask resumption = new TurnEndTask(task(this::resume));
+    private Lifecycle lifecycle = Lifecycle.OPEN;
+    private PartialRequest partialRequest = PartialRequest.NONE;
+    private LoopMigration migration;
     private Connection connection;
     private Software software = Software.UNKNOWN;
     private boolean reconnectsAtOnce;
     private Principal principal = Principal.ANONYMOUS;
-    /// Null where nobody logs in, and once who did may stay for good.
-    private ListenerAuthentication.Login login;
-    private boolean isIn;
     /// The size of the request that is being handled.
     private int requestBytes;
-    private long inUntilNanos;
     private boolean heldBack;
-    private boolean starved;
-    private boolean closed;
     /// Null for most.
     private Map<Object, Task> whenClosed;
-    private boolean closing;
-    private boolean resumePosted;
     private int othersOwed;
     /// When bytes last came or went: a slow client is not a silent one.
     private long lastActiveNanos;
-    private boolean holdsHalfFrame;
     /// Who pays for the time in which bytes are read and handled: the latest request. Null without a quota.
     private Bill paying;
     private long payingSinceNanos;
@@ -75,20 +74,28 @@ public final class ClientConnection implements Connection.Events, Guard {
     private String host;
     private boolean isOfNode;
     private long requestNumber;
-    /// The request at the head of the kept bytes, which will be handled again; usually null.
-    private Postponed postponed;
-    private boolean isPostponing;
     private final Map<Class<?>, Object> attachments = new LinkedHashMap<>(2);
     private final Affinity affinity = new Affinity();
     private long openedNanos;
-    private long staysUntilNanos;
-    /// Where the connection goes once its responses have left; usually null.
-    private ClientConnections destination;
-    private boolean willDepart;
     /// Null for most.
     private Luggage luggage;
 
-    private record Postponed(Request request, PendingResponse response, int headerBytes) {}
+    /// A connection only moves down this list.
+    private enum Lifecycle {
+        OPEN,
+        /// No further request starts. A last response may still be sent.
+        CLOSING,
+        CLOSED
+    }
+
+    /// What a partly read request waits for.
+    private enum PartialRequest {
+        /// There is none, or the connection is not being read because its next request could not start anyway.
+        NONE,
+        AWAITS_BYTES,
+        /// Reading is paused until the node has a buffer for the rest.
+        AWAITS_MEMORY
+    }
 
     /// What the client said it is, in ApiVersions (KIP-511).
     public record Software(String name, String version) {
@@ -102,8 +109,9 @@ public final class ClientConnection implements Connection.Events, Guard {
         this.first = all;
         this.all = all;
         this.clock = clock;
-        this.login = listener.authentication().login(this);
-        int frameBytesMax = login == null ? all.limits().frameBytesMax() : listener.authentication().frameBytesMax();
+        this.session = new SaslSession(listener.authentication().login(this));
+        int frameBytesMax = session.awaitsAuthentication() ? listener.authentication().frameBytesMax()
+                : all.limits().frameBytesMax();
         this.frames = new FrameReader(buffers, frameBytesMax, new FrameReader.Sink() {
             @Override
             public boolean frame(ByteBuffer frame) {
@@ -159,10 +167,10 @@ public final class ClientConnection implements Connection.Events, Guard {
     ///
     /// @return a task that has the request handled again, to be run later on this connection's event loop
     public Task postpone() {
-        assert isReading && !isPostponing : "only a handler postpones its request";
-        isPostponing = true;
+        assert isReading : "only a handler postpones its request";
+        postponement.request();
         return () -> {
-            isPostponing = false;
+            postponement.wake();
             run(this::resume);
         };
     }
@@ -179,8 +187,10 @@ public final class ClientConnection implements Connection.Events, Guard {
     /// @param owners one bit for each loop, by its index
     public void uses(long owners) {
         int better = affinity.used(owners, loop().index());
-        if (better == Affinity.STAY || destination != null || lastActiveNanos - staysUntilNanos < 0) return;
-        destination = all.welcoming(better);
+        if (better == Affinity.STAY || !migration.mayBegin(lastActiveNanos)) return;
+        ClientConnections destination = all.welcoming(better);
+        if (destination == null) return;
+        migration.begin(destination);
         departSoon();
     }
 
@@ -191,24 +201,25 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     /// Returns to the loop that accepted the connection.
     void goBack() {
-        staysUntilNanos = clock.nowNanos() + SENT_BACK_NANOS;
-        destination = first;
+        migration.sendBack(first, clock.nowNanos());
         departSoon();
     }
 
     private void departSoon() {
-        if (destination == null || willDepart) return;
-        willDepart = true;
+        if (!migration.isDraining()) return;
+        migration.schedule();
         loop().atTurnEnd(task(this::depart));
     }
 
     private void depart() {
-        willDepart = false;
-        if (closed || !owed.isEmpty() || leaving.count() > 0) return;
-        ClientConnections to = destination;
-        destination = null;
+        if (isClosed() || !owed.isEmpty() || leaving.count() > 0) {
+            migration.keepDraining();
+            return;
+        }
+        ClientConnections to = migration.finish();
         // A mute and the tasks for the end of the connection belong to this loop.
-        boolean isTied = closing || resumePosted || mute.isOn() || whenClosed != null && !whenClosed.isEmpty();
+        boolean isTied = lifecycle == Lifecycle.CLOSING || resumption.isScheduled() || mute.isOn()
+                || whenClosed != null && !whenClosed.isEmpty();
         if (isTied || !connection.canMove()) {
             resume();
             return;
@@ -269,25 +280,24 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     public boolean isIn() {
-        return isIn;
+        return session.isAuthenticated();
     }
 
     /// The client has logged in, and may ask for anything from now on: for `lifetimeMs`, or for ever if that is 0.
     public void letIn(Principal principal, long lifetimeMs) {
         this.principal = principal;
         all.counts().authenticated(this, true);
-        isIn = true;
-        inUntilNanos = clock.nanosIn(lifetimeMs);
-        if (lifetimeMs == 0) login = null;
+        if (lifetimeMs == 0) session.authenticatedPermanently();
+        else session.authenticatedUntil(clock.nanosIn(lifetimeMs));
         frames.frameBytesMax(all.limits().frameBytesMax());
     }
 
     /// Answers late, so that guessing takes long, and closes the connection.
     public void turnAway(Responder responder, Responder.Body answer, long delayMs, String why) {
         all.counts().authenticated(this, false);
-        closing = true;
+        beginClosing();
         loop().at(clock.nanosIn(delayMs), () -> {
-            if (closed) return;
+            if (isClosed()) return;
             all.refused(this, why);
             responder.send(answer);
             connection.closeAfterSending();
@@ -297,9 +307,9 @@ public final class ClientConnection implements Connection.Events, Guard {
     /// As above for those who would not understand an answer.
     public void turnAway(long delayMs, String why) {
         all.counts().authenticated(this, false);
-        closing = true;
+        beginClosing();
         loop().at(clock.nanosIn(delayMs), () -> {
-            if (closed) return;
+            if (isClosed()) return;
             all.refused(this, why);
             connection.close();
         });
@@ -315,13 +325,13 @@ public final class ClientConnection implements Connection.Events, Guard {
         connection = it;
         openedNanos = clock.nowNanos();
         lastActiveNanos = openedNanos;
-        staysUntilNanos = openedNanos;
+        migration = new LoopMigration(openedNanos);
         all.opened(this);
         try {
             principal = listener.authentication().recognized(it);
         } catch (Malformed nameless) {
             all.refused(this, nameless.getMessage());
-            closing = true;
+            beginClosing();
             close();
         }
     }
@@ -380,17 +390,21 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private void afterReading() {
-        if (closed) return;
+        if (isClosed()) return;
         allBegun();
         // A request that cannot start yet gets no memory: it would hold it for as long as its client is throttled.
         heldBack |= frames.holdsBytes() && (othersOwed > 0 || leaving.holdsRequestsBack(all.memory()));
         // A muted connection is read until something comes, so that the end of one that obeys is noticed.
         // So is one that is being turned away: no frame of it is taken, and more would find no room.
-        boolean waits = heldBack || (mute.isOn() || closing) && frames.holdsBytes();
-        starved = !waits && !frames.makeRoom();
-        holdsHalfFrame = frames.holdsBytes() && !waits;
-        connection.pauseReading(waits || starved);
-        if (starved) all.starved(this);
+        boolean waits = heldBack || (mute.isOn() || lifecycle == Lifecycle.CLOSING) && frames.holdsBytes();
+        if (waits || !frames.holdsBytes()) partialRequest = PartialRequest.NONE;
+        else partialRequest = frames.makeRoom() ? PartialRequest.AWAITS_BYTES : PartialRequest.AWAITS_MEMORY;
+        connection.pauseReading(waits || isStarved());
+        if (isStarved()) all.starved(this);
+    }
+
+    private boolean isStarved() {
+        return partialRequest == PartialRequest.AWAITS_MEMORY;
     }
 
     /// Of what was read just now all has been handled; what is not answered yet waits for others.
@@ -402,22 +416,23 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     /// Asked again when buffers may have come back.
     void retryStarved() {
-        if (closed || !starved) return;
+        if (isClosed() || !isStarved()) return;
         afterReading();
-        if (!starved) lastActiveNanos = clock.nowNanos();
+        if (!isStarved()) lastActiveNanos = clock.nowNanos();
     }
 
     @Override
     public void onSent(Connection it) {
         lastActiveNanos = clock.nowNanos();
         leaving.allSent(lastActiveNanos);
-        if (destination == null) resume();
-        else departSoon();
+        if (migration.isUnderWay()) departSoon();
+        else resume();
     }
 
     /// Whether nothing is under way.
     boolean isSilent() {
-        return !closed && owed.isEmpty() && !holdsHalfFrame && !heldBack && connection.unsentBytes() == 0;
+        return !isClosed() && owed.isEmpty() && partialRequest == PartialRequest.NONE && !heldBack
+                && connection.unsentBytes() == 0;
     }
 
     /// Whether a request was read that has to wait for the answer to an earlier one.
@@ -440,11 +455,12 @@ public final class ClientConnection implements Connection.Events, Guard {
         if (leaving.hasMoved(unsent)) lastActiveNanos = nowNanos;
         long silentNanos = nowNanos - lastActiveNanos;
         boolean stallsOthers = silentNanos > Limits.STALLED_NANOS_MAX && all.memory().isShort();
-        if (holdsHalfFrame && (silentNanos > limits.halfFrameNanosMax() || stallsOthers && !starved)) {
+        if (partialRequest != PartialRequest.NONE
+                && (silentNanos > limits.halfFrameNanosMax() || stallsOthers && !isStarved())) {
             return "the client sent only part of a request before the timeout";
         }
         if (owed.isEmpty() && limits.isIdle(silentNanos, mute.isOn())) return "idle";
-        if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) {
+        if (session.awaitsAuthentication() && silentNanos > Limits.OUTSIDE_NANOS_MAX) {
             return "the client did not authenticate in time";
         }
         if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "the client is not reading its responses";
@@ -455,7 +471,7 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     @Override
     public void onClosed(Connection it, Connection.Reason reason) {
-        closed = true;
+        enter(Lifecycle.CLOSED);
         frames.close();
         mute.cancel();
         for (PendingResponse each : owed) each.drop();
@@ -473,7 +489,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     public void close() {
-        if (!closed) connection.close();
+        if (!isClosed()) connection.close();
     }
 
     /// @param loop where the connection was last known to be. It may have moved on, once its request was answered.
@@ -481,7 +497,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         if (!loop.isCurrent()) {
             loop.insist(() -> closeFromAnyLoop(loop));
         } else if (loop() == loop) {
-            closing = true;
+            beginClosing();
             close();
         }
     }
@@ -501,25 +517,35 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     public boolean isClosed() {
-        return closed;
+        return lifecycle == Lifecycle.CLOSED;
+    }
+
+    /// There can be several reasons to close at once, and the client may have gone already.
+    private void beginClosing() {
+        if (lifecycle == Lifecycle.OPEN) enter(Lifecycle.CLOSING);
+    }
+
+    private void enter(Lifecycle next) {
+        assert lifecycle.compareTo(next) < 0 : lifecycle + " to " + next;
+        lifecycle = next;
     }
 
     /// Offered one whole frame; takes it unless an earlier request must be answered first.
     private boolean take(ByteBuffer frame) {
-        if (closed || closing) return false;
-        if (postponed != null) return takeAgain(frame);
-        boolean isBare = login != null && login.awaitsBareProof();
-        heldBack = destination != null || mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
+        if (lifecycle != Lifecycle.OPEN) return false;
+        if (postponement.holdsRequest()) return takeAgain(frame);
+        boolean isBare = session.awaitsBareProof();
+        heldBack = migration.isUnderWay() || mute.isOn() || (isBare ? !owed.isEmpty() : !mayStart(frame));
         if (heldBack) return false;
         if (isBare) {
             byte[] proof = new byte[frame.remaining()];
             frame.get(proof);
-            login.handleBare(proof);
+            session.login().handleBare(proof);
             return true;
         }
         int bytes = FrameReader.SIZE_BYTES + frame.remaining();
         Request request = RequestHeaders.read(this, frame, clock.nowNanos());
-        if (login == null || isIn) request.bill(all.bills().open(request, bytes));
+        if (!session.awaitsAuthentication()) request.bill(all.bills().open(request, bytes));
         if (request.bill() != paying) payFrom(request.arrivedNanos(), request.bill());
         var mine = new PendingResponse(request, all, clock);
         owed.addLast(mine);
@@ -530,21 +556,19 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private boolean takeAgain(ByteBuffer frame) {
-        heldBack = isPostponing;
+        heldBack = !postponement.isDue();
         if (heldBack) return false;
-        Postponed it = postponed;
-        postponed = null;
-        it.request.body(frame.position(frame.position() + it.headerBytes));
-        if (it.request.bill() != paying) payFrom(clock.nowNanos(), it.request.bill());
-        return handle(it.request, it.response, it.headerBytes);
+        Postponement.Parked it = postponement.take();
+        it.request().body(frame.position(frame.position() + it.headerBytes()));
+        if (it.request().bill() != paying) payFrom(clock.nowNanos(), it.request().bill());
+        return handle(it.request(), it.response(), it.headerBytes());
     }
 
     /// @return false if the handler has postponed the request
     private boolean handle(Request request, PendingResponse response, int headerBytes) {
-        if (login == null) all.apis().handle(request, response);
-        else guard(request, response);
-        if (isPostponing) {
-            postponed = new Postponed(request, response, headerBytes);
+        dispatch(request, response);
+        if (postponement.isRequested()) {
+            postponement.park(new Postponement.Parked(request, response, headerBytes));
             heldBack = true;
             return false;
         }
@@ -553,16 +577,14 @@ public final class ClientConnection implements Connection.Events, Guard {
         return true;
     }
 
-    /// Before the log-in, and where it has to be repeated (KIP-368).
-    private void guard(Request request, Responder responder) {
-        boolean isOfLogin = request.api() == Api.SASL_HANDSHAKE || request.api() == Api.SASL_AUTHENTICATE;
-        if (isOfLogin || !isIn && (request.api() != Api.API_VERSIONS || login.awaitsProof())) {
-            login.handle(request, responder);
-        } else if (isIn && clock.nowNanos() > inUntilNanos) {
+    private void dispatch(Request request, Responder responder) {
+        if (session.intercepts(request.api())) {
+            session.login().handle(request, responder);
+        } else if (session.expires() && clock.nowNanos() > session.expiryNanos()) {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {
-            if (isIn) request.sessionEnds(inUntilNanos);
+            if (session.expires()) request.sessionEnds(session.expiryNanos());
             all.apis().handle(request, responder);
         }
     }
@@ -577,7 +599,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private void resume() {
-        if (closed || !heldBack) return;
+        if (isClosed() || !heldBack) return;
         heldBack = false;
         read(null);
     }
@@ -591,19 +613,11 @@ public final class ClientConnection implements Connection.Events, Guard {
             if (head.leave(connection, nowNanos)) leaving.add(head);
             if (head.closeWhy() == null) continue;
             all.refused(this, head.closeWhy());
-            closing = true;
+            beginClosing();
             connection.closeAfterSending();
         }
         departSoon();
         // Not from within the handler of a frame: that loop goes on by itself.
-        if (heldBack && !resumePosted && destination == null) {
-            resumePosted = true;
-            loop().atTurnEnd(this::resumeLater);
-        }
-    }
-
-    private void resumeLater() {
-        resumePosted = false;
-        run(this::resume);
+        if (heldBack && !migration.isUnderWay()) resumption.schedule(loop());
     }
 }
