@@ -175,6 +175,11 @@ public interface Network {
             /// `readInto` gave a buffer, that buffer with its position moved behind them.
             void onBytes(Connection it, ByteBuffer borrowed);
 
+            /// Whether to read again in the same turn, after a read has filled the buffer that [#readInto] gave.
+            default boolean expectsMoreBytes() {
+                return false;
+            }
+
             /// All that was queued has been taken by the kernel.
             default void onSent(Connection it) {}
 

@@ -324,6 +324,26 @@ public abstract class NetworkContract {
         stage.until(() -> client.sent == 1);
     }
 
+    /// Apache Kafka's producer writes each batch and each header between them by itself, in a TLS record of its own.
+    @Test
+    void smallAndLargeWritesThatHavePiledUpArriveInOrder() {
+        Peer client = opened();
+        Peer server = server();
+        stage.on(loop, () -> server.connection.pauseReading(true));
+        var expected = new StringBuilder();
+        for (int i = 0; i < 40; i++) {
+            String text = (i + ",").repeat(i % 2 == 0 ? 1 : 5_000 + 20 * i);
+            expected.append(text);
+            send(client, text);
+        }
+
+        stage.on(loop, () -> server.connection.pauseReading(false));
+        stage.until(() -> server.bytes.size() >= expected.length());
+
+        assertEquals(expected.toString(), server.text());
+        assertNoBufferIsInUse();
+    }
+
     /// So ends a producer that wants no answers, while the broker has muted it.
     @Test
     void whoPausesGetsAllThatCameBeforeTheEnd() {

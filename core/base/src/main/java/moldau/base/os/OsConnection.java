@@ -99,10 +99,11 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
                     return;
                 }
                 if (bytes == 0) return;
-                boolean more = own == null && !into.hasRemaining();
+                boolean isFull = !into.hasRemaining();
                 if (own == null) into.flip();
                 events.onBytes(this, into);
                 left -= bytes;
+                boolean more = isFull && (own == null || events.expectsMoreBytes());
                 if (!more || left <= 0) return;
             }
         } catch (IOException e) {

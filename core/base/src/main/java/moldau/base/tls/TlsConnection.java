@@ -195,6 +195,12 @@ final class TlsConnection implements Connection, Connection.Events {
         else advance();
     }
 
+    /// A read that ends inside a record has most likely left the rest in the socket.
+    @Override
+    public boolean expectsMoreBytes() {
+        return !sealed.isEmpty();
+    }
+
     /// Does what the engine wants next until it needs the peer, a worker, or somebody above to take
     /// what was opened.
     private void advance() {
@@ -272,7 +278,7 @@ final class TlsConnection implements Connection, Connection.Events {
         }
     }
 
-    /// Opens one record.
+    /// Decrypts the next records.
     ///
     /// @return false if there is none, or nobody takes what it holds
     private boolean open() throws SSLException {
@@ -293,7 +299,7 @@ final class TlsConnection implements Connection, Connection.Events {
         ByteBuffer out = opened.orNew(state == State.HANDSHAKING ? Sealed.RECORD_BYTES : READ_BYTES);
         SSLEngineResult result;
         try {
-            result = engine.unwrap(in, out);
+            result = state == State.HANDSHAKING ? engine.unwrap(in, out) : unwrapAll(in, out);
         } finally {
             in.compact();
         }
@@ -319,6 +325,16 @@ final class TlsConnection implements Connection, Connection.Events {
                 yield false;
             }
         };
+    }
+
+    /// Decrypts records until one needs attention, so that the rest of the buffer is not moved after each of them.
+    private SSLEngineResult unwrapAll(ByteBuffer in, ByteBuffer out) throws SSLException {
+        SSLEngineResult result;
+        do {
+            result = engine.unwrap(in, out);
+        } while (in.hasRemaining() && result.getStatus() == SSLEngineResult.Status.OK
+                && result.getHandshakeStatus() == HandshakeStatus.NOT_HANDSHAKING);
+        return result;
     }
 
     /// As without TLS, who has paused hears of the end only when it reads on and has had all that came before.

@@ -89,7 +89,8 @@ public final class FrameReader {
     /// @return null if the frame is not in a pooled buffer, so that the caller has to copy what it needs
     public Buffers.Lease share() {
         assert handing : "no frame is being offered";
-        if (handedBytes >= SHARED_FRAME_BYTES_MIN) pooledReadsLeft = POOLED_READS;
+        // A frame above the pooled size gets a buffer of its own anyway, and its first part would be copied there.
+        if (handedBytes >= SHARED_FRAME_BYTES_MIN && handedBytes < POOLED_BYTES) pooledReadsLeft = POOLED_READS;
         if (lease == null) return null;
         isShared = true;
         return lease.share();
