@@ -13,8 +13,8 @@ import moldau.wire.Errors;
 /// Carries produced batches between one event loop and the others.
 ///
 /// All batches that a turn has read for another loop travel in one message, and that loop writes them together, once
-/// for each partition. Their results return in one message too. A batch stays in the buffer that it was read into,
-/// which both loops hold until the batch is written. Only the batches of small requests are copied.
+/// for each partition. The requests that this completes return in one message too. A batch stays in the buffer that it
+/// was read into, which both loops hold until the batch is written. Only the batches of small requests are copied.
 final class Handover {
     /// Small batches are copied side by side into buffers of this size.
     private static final int COPIES_BYTES = 16 << 10;

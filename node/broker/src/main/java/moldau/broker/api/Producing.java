@@ -2,6 +2,7 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -41,8 +42,9 @@ final class Producing implements Shard.Written {
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
     private final ArrayList<Part> parts = new ArrayList<>(1);
-    private int missing;
-    private boolean allHanded;
+    /// The parts without a result, plus one until all parts have been handed to their owners. The owners count down on
+    /// their own event loops, so that only the last result has to wake the connection's loop.
+    private final AtomicInteger missing = new AtomicInteger(1);
     private boolean answered;
     private Loop.Timer timer;
     private int graces;
@@ -76,7 +78,7 @@ final class Producing implements Shard.Written {
     Part part(ProduceRequest.Topic asked, ProduceRequest.Partition row) {
         var part = new Part(asked, row.index(), ProducerStamp.of(row.records()));
         parts.add(part);
-        missing++;
+        missing.incrementAndGet();
         return part;
     }
 
@@ -91,8 +93,7 @@ final class Producing implements Shard.Written {
     }
 
     private void allHanded() {
-        allHanded = true;
-        if (missing == 0) {
+        if (missing.decrementAndGet() == 0) {
             answer();
         } else if (body.acks() == ALL) {
             long timeoutNanos = Math.max(0, body.timeoutMs()) * 1_000_000L;
@@ -130,15 +131,16 @@ final class Producing implements Shard.Written {
     }
 
     private void done(Part part) {
-        if (home.loop().isCurrent()) doneHere(part);
-        else part.results.add(home.loop(), () -> doneHere(part));
-    }
-
-    private void doneHere(Part part) {
         if (part.done) return;
         part.done = true;
+        if (missing.decrementAndGet() > 0) return;
+        if (home.loop().isCurrent()) allDone();
+        else part.results.add(home.loop(), this::allDone);
+    }
+
+    private void allDone() {
         try {
-            if (--missing == 0 && allHanded && !answered) answer();
+            if (!answered) answer();
         } catch (RuntimeException | Error bug) {
             request.failed(bug);
         }
@@ -156,7 +158,7 @@ final class Producing implements Shard.Written {
         /// Null unless the batch changes schemas and has entries in the audit log.
         private SchemaWrites.Write schemaWrite;
         private long lastOffset = -1;
-        private boolean done;
+        private volatile boolean done;
         private volatile boolean awaitsReplicas;
         short error;
         String message;
