@@ -111,6 +111,13 @@ public interface Disk {
         /// goes offline (I12).
         void sync();
 
+        /// As [#sync], for a thread that does not own the file, so that the owner may close it at any moment.
+        ///
+        /// @return false if nothing was synced, and the caller has to open the file itself
+        default boolean syncIfOpen() {
+            return false;
+        }
+
         long modifiedWallMs();
 
         /// Bytes `[position, position + bytes)`, to be sent from the page cache. Stays readable

@@ -259,6 +259,19 @@ public abstract class DiskContract {
     }
 
     @Test
+    void aFileIsSyncedThroughItsDescriptorUntilItIsClosed() {
+        Disk.File file = disk.open(A, Disk.Mode.CREATE);
+        file.write(0, bytes("one"));
+
+        assertTrue(file.syncIfOpen());
+        file.write(3, bytes("two"));
+        file.close();
+
+        assertFalse(file.syncIfOpen());
+        assertEquals("onetwo", content(A));
+    }
+
+    @Test
     void theLockIsHeldByOneAndItsFileStays() {
         disk.lock();
         assertTrue(disk.exists(new Path(".lock")));

@@ -137,6 +137,7 @@ final class Durable {
             recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled();
         if (settled && !isBehind && !log.tier().isStartUnflushed() && log.snapshots.owed() == null) return null;
         Flush flush = emptyFlush();
+        flush.reuseDescriptor(log.segments.active());
         flush.owed = log.snapshots.owed();
         if (log.tier().isStartUnflushed()) flush.tierStart = log.tier().deletedBefore;
         if (isBehind) flush.epochs = log.epochs.text();

@@ -24,6 +24,8 @@ public final class Flush {
     private final long upTo;
     private final int generation;
     final List<Path> files = new ArrayList<>(2);
+    /// The active segment's file, if the event loop had it open. Opening it again costs half as much as the sync.
+    private Disk.File activeFile;
     /// The names of the [RollMarkers] that are not needed once the files are synced.
     List<String> rollMarkers = List.of();
     /// Cuts of the log before it.
@@ -74,6 +76,17 @@ public final class Flush {
             long next = segments.get(i + 1).baseOffset;
             if (snapshots.has(next)) files.add(snapshots.path(next));
         }
+    }
+
+    /// Syncs the active segment through the event loop's descriptor, as long as that stays open.
+    void reuseDescriptor(Segment active) {
+        activeFile = active.log.file;
+    }
+
+    /// Whether this flush syncs one file, and writes, renames or deletes nothing.
+    public boolean isOneSync() {
+        boolean writes = closing != null || epochs != null || owed != null || tierStart != TierStartFile.NONE;
+        return files.size() == 1 && !writes && !syncsDirectory && !syncsParent && rollMarkers.isEmpty();
     }
 
     /// No recovery follows that would make the indexes of the active segment anew. The others are hints, but without
@@ -194,6 +207,7 @@ public final class Flush {
     }
 
     private void sync(Path path) {
+        if (activeFile != null && activeFile.path().equals(path) && activeFile.syncIfOpen()) return;
         try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
             file.sync();
         } catch (DiskFault fault) {

@@ -153,6 +153,21 @@ final class OsFile implements Disk.File {
     }
 
     @Override
+    public boolean syncIfOpen() {
+        int before;
+        do {
+            before = holders;
+            if (before == 0) return false;
+        } while (!HOLDERS.compareAndSet(this, before, before + 1));
+        try {
+            sync();
+            return true;
+        } finally {
+            let();
+        }
+    }
+
+    @Override
     public long modifiedWallMs() {
         try {
             return Files.getLastModifiedTime(real).toMillis();

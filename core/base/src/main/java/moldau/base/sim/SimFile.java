@@ -97,6 +97,13 @@ final class SimFile implements Disk.File {
     }
 
     @Override
+    public boolean syncIfOpen() {
+        if (closed) return false;
+        sync();
+        return true;
+    }
+
+    @Override
     public long modifiedWallMs() {
         return inode().modifiedWallMs;
     }
