@@ -31,6 +31,7 @@ public final class Shard {
     private final Traffic traffic = new Traffic();
     private final Waits waits = new Waits();
     private final ColdReads coldReads = new ColdReads(this);
+    private final FlushScheduler flushes = new FlushScheduler(this);
     private final BiConsumer<LogDir, RuntimeException> brokenDirectories;
     private final TreeMap<String, Partition[]> byName = new TreeMap<>();
     private final TreeMap<Uuid, Partition[]> byId = new TreeMap<>();
@@ -166,6 +167,10 @@ public final class Shard {
     /// As [#traffic].
     public Waits waits() {
         return waits;
+    }
+
+    FlushScheduler flushes() {
+        return flushes;
     }
 
     public ColdReads coldReads() {

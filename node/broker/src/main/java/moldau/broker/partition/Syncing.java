@@ -4,9 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.LogDir;
 import moldau.base.Task;
-import moldau.base.fault.DiskFault;
-import moldau.log.Flush;
-import moldau.log.Log;
 import moldau.log.LogSettings;
 
 /// Group commit of one partition: at most one fsync is under way; all that is appended meanwhile is
@@ -15,14 +12,21 @@ import moldau.log.LogSettings;
 public final class Syncing {
     private final Partition partition;
     private final Shard shard;
-    private boolean underWay;
-    private boolean wanted;
-    /// Of the sync under way; written off the loop, read when it is done.
-    private long tookNanos;
+    private State state = State.IDLE;
     private long askedMs;
-    private long endedMs = Long.MIN_VALUE;
+    /// Worker threads set it too, so that a slow disk shows progress before a whole group of flushes has ended.
+    private volatile long endedMs = Long.MIN_VALUE;
     /// What waits for a moment in which nothing is under way.
     private final List<Task> idle = new ArrayList<>(0);
+
+    private enum State {
+        IDLE,
+        /// The [FlushScheduler] starts a flush at the end of this turn, which covers all appends until then.
+        SCHEDULED,
+        RUNNING,
+        /// A flush is running, and another one has to follow it.
+        RUNNING_BEHIND
+    }
 
     Syncing(Partition partition, Shard shard) {
         this.partition = partition;
@@ -31,27 +35,32 @@ public final class Syncing {
 
     /// The log grew.
     void appended() {
-        boolean want = partition.log().settings().durability() == LogSettings.Durability.FSYNC
-                || partition.log().wantsFlush(shard.wallMs());
-        if (!want) return;
-        wanted = true;
-        if (!underWay) start();
+        if (flushesEveryWrite() || partition.log().wantsFlush(shard.wallMs())) schedule();
+    }
+
+    boolean flushesEveryWrite() {
+        return partition.log().settings().durability() == LogSettings.Durability.FSYNC;
     }
 
     /// Syncs what is not on the platter, whatever the settings say.
     public void now() {
-        wanted = true;
-        if (!underWay) start();
+        if (!isIdle()) {
+            schedule();
+        } else if (capture() instanceof PartitionFlush flush) {
+            flush.startAlone();
+            askedMs = shard.clock().nowMs();
+            state = State.RUNNING;
+        }
     }
 
     /// Runs `task` as soon as no sync is under way, before the next one: files may be renamed then.
     public void whenIdle(Task task) {
-        if (underWay) idle.add(task);
-        else task.run();
+        if (isIdle()) task.run();
+        else idle.add(task);
     }
 
     public boolean isIdle() {
-        return !underWay;
+        return state == State.IDLE;
     }
 
     /// A log directory that has completed no flush since `sinceMs`, although writes wait for one.
@@ -62,8 +71,7 @@ public final class Syncing {
     public static Hanging hanging(Shard shard) {
         Partition oldest = null;
         for (Partition each : shard.partitions()) {
-            boolean waits = each.syncing().underWay
-                    && each.log().settings().durability() == LogSettings.Durability.FSYNC;
+            boolean waits = !each.syncing().isIdle() && each.syncing().flushesEveryWrite();
             if (waits && (oldest == null || each.syncing().askedMs < oldest.syncing().askedMs)) oldest = each;
         }
         if (oldest == null) return null;
@@ -74,78 +82,61 @@ public final class Syncing {
         return new Hanging(oldest.directory(), sinceMs);
     }
 
-    private void start() {
-        wanted = false;
-        if (partition.isGone()) return;
-        Flush flush = partition.log().flush();
-        var twin = Twin.of(partition.move());
-        if (flush == null && twin == null) {
-            partition.synced(partition.log().endOffset());
-            return;
+    private void schedule() {
+        if (state == State.IDLE) {
+            shard.flushes().schedule(this);
+            askedMs = shard.clock().nowMs();
+            state = State.SCHEDULED;
+        } else if (state == State.RUNNING) {
+            state = State.RUNNING_BEHIND;
         }
-        shard.work().run(partition.log(), () -> {
-            long begun = shard.clock().nowNanos();
-            if (flush != null) flush.run();
-            tookNanos = shard.clock().nowNanos() - begun;
-            if (twin != null) twin.run();
-        }, shard.loop(), failure -> {
-            underWay = false;
-            endedMs = shard.clock().nowMs();
-            shard.guard(partition).run(() -> done(flush, twin, failure));
-        });
-        underWay = true;
-        askedMs = shard.clock().nowMs();
     }
 
-    private void done(Flush flush, Twin twin, RuntimeException failure) {
-        if (flush != null && failure == null) shard.traffic().flushed(tookNanos);
-        if (!partition.isGone()) {
-            if (failure != null) shard.broken(partition, failure);
-            else done(flush, twin);
+    /// Returns the flush that the caller has to start, or null if there is nothing to flush any more.
+    PartitionFlush beginScheduled() {
+        assert state == State.SCHEDULED : state;
+        state = State.IDLE;
+        try {
+            PartitionFlush flush = capture();
+            if (flush == null) runIdleTasks();
+            else state = State.RUNNING;
+            return flush;
+        } catch (RuntimeException | Error failure) {
+            shard.broken(partition, failure);
+            return null;
         }
+    }
+
+    /// Returns null if the partition is gone, or if all of it is durable, which it is then told at once.
+    private PartitionFlush capture() {
+        if (partition.isGone()) return null;
+        var flush = new PartitionFlush(partition);
+        if (!flush.isEmpty()) return flush;
+        partition.synced(partition.log().endOffset());
+        return null;
+    }
+
+    /// Callable from any thread.
+    void diskResponded() {
+        endedMs = shard.clock().nowMs();
+    }
+
+    void ended(PartitionFlush flush) {
+        assert state == State.RUNNING || state == State.RUNNING_BEHIND : state;
+        boolean isBehind = state == State.RUNNING_BEHIND;
+        state = State.IDLE;
+        diskResponded();
+        shard.guard(partition).run(() -> {
+            flush.apply();
+            runIdleTasks();
+            if (isBehind && isIdle() && !flush.hasFailed() && !partition.isGone()) schedule();
+        });
+    }
+
+    private void runIdleTasks() {
+        if (idle.isEmpty()) return;
         List<Task> waiting = List.copyOf(idle);
         idle.clear();
         for (Task each : waiting) each.run();
-        if (wanted && !underWay && failure == null && !partition.isGone()) start();
-    }
-
-    private void done(Flush flush, Twin twin) {
-        if (twin != null) twin.done(partition, shard);
-        Log log = partition.log();
-        partition.synced(flush != null ? log.flushed(flush, shard.wallMs()) : log.recoveryPoint());
-    }
-
-    /// The other log of a move, which is synced along.
-    private static final class Twin {
-        private final FutureReplica move;
-        private final Flush flush;
-        private DiskFault failure;
-
-        private Twin(FutureReplica move, Flush flush) {
-            this.move = move;
-            this.flush = flush;
-        }
-
-        /// @return null if there is nothing to sync
-        static Twin of(FutureReplica move) {
-            if (move == null || !move.isTwin()) return null;
-            Flush flush = move.log().flush();
-            return flush == null ? null : new Twin(move, flush);
-        }
-
-        /// The other directory's failure is not the partition's.
-        void run() {
-            try {
-                flush.run();
-            } catch (DiskFault fault) {
-                failure = fault;
-            }
-        }
-
-        void done(Partition partition, Shard shard) {
-            if (partition.move() != move) return;
-            if (failure == null) move.log().flushed(flush, shard.wallMs());
-            else move.unsynced(failure);
-        }
     }
 }

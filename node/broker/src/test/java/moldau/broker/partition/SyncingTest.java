@@ -4,10 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import moldau.base.Disk;
 import moldau.base.LogDir;
+import moldau.base.Path;
 import moldau.base.Task;
+import moldau.base.sim.SimDisk;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
@@ -35,6 +41,7 @@ import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.PartitionRecord;
 import moldau.wire.record.RegisterBrokerRecord;
 import moldau.wire.record.TopicRecord;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Under `moldau.durability=fsync` nothing is committed that no sync has seen, whatever happens while a sync
@@ -54,10 +61,10 @@ class SyncingTest {
     private final ClusterFold metadata = new ClusterFold(ClusterImage.EMPTY);
     private final Universe universe = new Universe(3, SLOW);
     private final SimWorld world = universe.host("broker").boot(1);
+    private final List<LogDir> failedDirectories = new ArrayList<>();
     private final Shard shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
-            Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> {
-                throw why;
-            });
+            Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)),
+            (directory, _) -> failedDirectories.add(directory));
     private final AssignedPartitions assigned;
     private LogSettings settings = settings(LogSettings.Durability.FSYNC);
 
@@ -82,8 +89,17 @@ class SyncingTest {
         metadata.apply(new TopicRecord(NAME.topic(), TOPIC));
     }
 
+    @AfterEach
+    void noDirectoryFailedUnexpectedly() {
+        assertEquals(List.of(), failedDirectories);
+    }
+
     private void leads(int leader, int epoch) {
-        metadata.apply(PartitionRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(0)
+        leads(0, leader, epoch);
+    }
+
+    private void leads(int index, int leader, int epoch) {
+        metadata.apply(PartitionRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(index)
                 .withReplicas(List.of(BROKER, OTHER)).withIsr(List.of(leader)).withLeader(leader)
                 .withLeaderEpoch(epoch).withPartitionEpoch(epoch).withDirectories(List.of(DIR_ID, DIR_ID)));
         ClusterDelta delta = metadata.publish();
@@ -169,6 +185,104 @@ class SyncingTest {
 
         assertEquals(20, partition().log().highWatermark());
         assertEquals(0, partition().log().recoveryPoint());
+    }
+
+    @Test
+    void allWritesOfOneTurnShareOneSync() {
+        startPartitions(1);
+        List<Path> synced = recordSyncs();
+
+        on(() -> {
+            for (int i = 0; i < 3; i++) {
+                partition().append(record(), Origin.CLIENT);
+                shard.writeGathered();
+            }
+        });
+        universe.run(10_000 * MILLI);
+
+        assertEquals(4, partition().log().highWatermark());
+        assertEquals(1, synced.size(), synced::toString);
+    }
+
+    /// There are more partitions than open files here, so some descriptors are closed before their flush.
+    @Test
+    void partitionsThatAreWrittenTogetherAreCommittedInGroups() {
+        int count = 2 * FlushScheduler.GROUP_SIZE_MAX;
+        List<Partition> all = startPartitions(count);
+        List<Path> synced = recordSyncs();
+        var steps = new TreeSet<Integer>();
+
+        appendTo(all);
+        assertTrue(universe.runUntil(() -> {
+            steps.add(committed(all, 2).size());
+            return steps.last() == count;
+        }, 10_000 * MILLI));
+
+        assertEquals(List.of(0, count / 2, count), List.copyOf(steps));
+        assertEquals(count, synced.stream().distinct().count());
+    }
+
+    @Test
+    void aFailedSyncInAGroupCommitsNothingOfItsPartitionAndIsNotRepeated() {
+        List<Partition> all = startPartitions(FlushScheduler.GROUP_SIZE_MAX);
+        failSyncs(path -> path.text().startsWith(NAME.topic() + "-0/"));
+
+        appendTo(all);
+        universe.run(MILLI);
+        appendTo(all);
+        universe.run(10_000 * MILLI);
+
+        assertEquals(1, partition().log().highWatermark());
+        assertEquals(all.subList(1, all.size()), committed(all, 3));
+        assertEquals(List.of(DIR), failedDirectories);
+        failedDirectories.clear();
+    }
+
+    @Test
+    void aTaskThatWaitsForAScheduledFlushRunsAfterIt() {
+        startPartitions(1);
+        var recoveryPoints = new ArrayList<Long>();
+
+        on(() -> {
+            partition().append(record(), Origin.CLIENT);
+            shard.writeGathered();
+            partition().syncing().whenIdle(() -> recoveryPoints.add(partition().log().recoveryPoint()));
+        });
+        universe.run(10_000 * MILLI);
+
+        assertEquals(List.of(2L), recoveryPoints);
+    }
+
+    /// Each partition gets one record, because a log's first flush also covers its directory and its epochs.
+    private List<Partition> startPartitions(int count) {
+        for (int i = 0; i < count; i++) leads(i, BROKER, 0);
+        universe.run(60_000 * MILLI);
+        List<Partition> all = IntStream.range(0, count).mapToObj(index -> shard.held(TOPIC, index)).toList();
+        appendTo(all);
+        assertTrue(universe.runUntil(() -> committed(all, 1).equals(all), 10_000 * MILLI));
+        return all;
+    }
+
+    private void appendTo(List<Partition> partitions) {
+        on(() -> partitions.forEach(each -> each.append(record(), Origin.CLIENT)));
+    }
+
+    private static List<Partition> committed(List<Partition> partitions, long offset) {
+        return partitions.stream().filter(each -> each.log().highWatermark() == offset).toList();
+    }
+
+    private void failSyncs(Predicate<Path> which) {
+        ((SimDisk) world.disk(DIR)).ills().failsSync(which);
+    }
+
+    /// Returns a list to which the disk adds each file that it syncs from now on.
+    private List<Path> recordSyncs() {
+        var synced = new ArrayList<Path>();
+        failSyncs(path -> {
+            synced.add(path);
+            return false;
+        });
+        return synced;
     }
 
     private void reconfigure(LogSettings.Durability durability) {

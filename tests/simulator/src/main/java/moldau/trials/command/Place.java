@@ -25,8 +25,9 @@ public record Place(List<String> methods) {
             "http.HttpListener$Dispatcher.answer", "broker.connection.GuardedEvents.", "broker.api.Appends.append",
             "broker.api.Producing.allHanded", "broker.api.Producing$Part.awaitReplicas", "broker.fetch.Part.readHere",
             "broker.share.ShareReading.look", "broker.partition.Partition.write", "log.Logs.open", "log.Log.create",
+            "broker.partition.Syncing.capture",
             // These are jobs of `Work`, whose failures go to a guard.
-            "broker.partition.Syncing.lambda$start$0", "log.Cleaning.run", "log.Inspection.run",
+            "broker.partition.PartitionFlush.flushLogs", "log.Cleaning.run", "log.Inspection.run",
             "log.tier.SegmentObjects.write", "broker.coordinator.Loading.decode",
             "broker.storage.CheckpointNotes.write");
     /// A bug in these halts the node even under a guard.

@@ -1,0 +1,101 @@
+package moldau.broker.partition;
+
+import moldau.base.LogDir;
+import moldau.base.fault.DiskFault;
+import moldau.log.Flush;
+import moldau.log.Log;
+
+/// One flush of a partition's log, and of its future replica during the last step of a move between directories. It is
+/// captured on the partition's event loop, runs on a worker thread, and is applied on the event loop again.
+final class PartitionFlush {
+    private final Partition partition;
+    private final Shard shard;
+    private final FutureReplica future;
+    /// Each of the two is null if its log has nothing to flush.
+    private final Flush ofLog;
+    private final Flush ofFuture;
+    private RuntimeException failure;
+    /// A failure of the future replica's directory does not take the partition offline.
+    private DiskFault futureFailure;
+    private long tookNanos;
+
+    PartitionFlush(Partition partition) {
+        this.partition = partition;
+        this.shard = partition.shard();
+        this.future = partition.move();
+        this.ofLog = partition.log().flush();
+        this.ofFuture = future != null && future.isTwin() ? future.log().flush() : null;
+    }
+
+    boolean isEmpty() {
+        return ofLog == null && ofFuture == null;
+    }
+
+    /// Whether this is one fsync of the latest appends. Any other flush may have a whole segment to write, and other
+    /// partitions must not wait for that.
+    boolean isShort() {
+        return ofFuture == null && ofLog.isOneSync() && partition.syncing().flushesEveryWrite();
+    }
+
+    LogDir directory() {
+        return partition.directory();
+    }
+
+    void startAlone() {
+        shard.work().run(partition.log(), this::run, shard.loop(), thrown -> {
+            if (thrown != null) fail(thrown);
+            report();
+        });
+    }
+
+    /// Blocks. A failure is kept for [#apply], so that the other flushes of the same job still run.
+    void run() {
+        try {
+            flushLogs();
+        } catch (RuntimeException thrown) {
+            fail(thrown);
+        } catch (Error bug) {
+            fail(new IllegalStateException("a flush failed", bug));
+        }
+    }
+
+    private void flushLogs() {
+        long beganNanos = shard.clock().nowNanos();
+        if (ofLog != null) ofLog.run();
+        tookNanos = shard.clock().nowNanos() - beganNanos;
+        try {
+            if (ofFuture != null) ofFuture.run();
+        } catch (DiskFault fault) {
+            futureFailure = fault;
+        }
+        partition.syncing().diskResponded();
+    }
+
+    void fail(RuntimeException thrown) {
+        if (failure == null) failure = thrown;
+    }
+
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    void report() {
+        partition.syncing().ended(this);
+    }
+
+    /// Tells the partition what is durable now, or that its directory has failed.
+    void apply() {
+        if (ofLog != null && failure == null) shard.traffic().flushed(tookNanos);
+        if (partition.isGone()) return;
+        if (failure != null) {
+            shard.broken(partition, failure);
+            return;
+        }
+        if (ofFuture != null && partition.move() == future) {
+            if (futureFailure == null) future.log().flushed(ofFuture, shard.wallMs());
+            else future.unsynced(futureFailure);
+        }
+        Log log = partition.log();
+        partition.synced(ofLog != null ? log.flushed(ofLog, shard.wallMs()) : log.recoveryPoint());
+    }
+}
