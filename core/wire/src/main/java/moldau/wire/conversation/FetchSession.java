@@ -112,6 +112,48 @@ public final class FetchSession<M extends FetchSession.Member> {
         boolean anew = isOpening();
         for (M each : ready) anew |= take(each);
         if (members.size() > ready.size()) dropOthers();
+        return complete(request, ready, anew, bytes);
+    }
+
+    /// As [#request], but the session keeps its other members as they are, and does not look at them.
+    ///
+    /// @param changed new members, and those that may be asked differently
+    public FetchRequest requestChanges(FetchRequest request, List<M> changed, int bytes) {
+        round++;
+        boolean anew = isOpening() || parted;
+        parted = false;
+        for (M each : changed) anew |= take(each);
+        if (!anew) return complete(request, changed, false, bytes);
+        // Those that were just served come last, because a node that keeps no session serves in the request's order.
+        for (M each : changed) {
+            Member member = each;
+            members.remove(member.key);
+            members.put(member.key, each);
+        }
+        return complete(request, members(), true, bytes);
+    }
+
+    /// The next request removes the member from the session.
+    public void remove(Member member) {
+        if (member.session != this) return;
+        leave(member);
+        member.session = null;
+    }
+
+    public boolean has(Member member) {
+        return member.session == this;
+    }
+
+    /// Returns a copy.
+    public List<M> members() {
+        return List.copyOf(members.values());
+    }
+
+    public boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    private FetchRequest complete(FetchRequest request, List<M> ready, boolean anew, int bytes) {
         if (anew) {
             epoch = 0;
             forgotten.clear();

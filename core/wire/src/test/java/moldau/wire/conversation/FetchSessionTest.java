@@ -44,7 +44,14 @@ final class FetchSessionTest {
 
     /// As `session/epoch`, then what is asked, then what is forgotten.
     private String ask(Asked... wanted) {
-        FetchRequest request = session.request(FetchRequest.DEFAULT, List.of(wanted), 1);
+        return text(session.request(FetchRequest.DEFAULT, List.of(wanted), 1));
+    }
+
+    private String askChanges(Asked... changed) {
+        return text(session.requestChanges(FetchRequest.DEFAULT, List.of(changed), 1));
+    }
+
+    private static String text(FetchRequest request) {
         var text = new StringBuilder(request.sessionId() + "/" + request.sessionEpoch());
         for (var topic : request.topics()) {
             for (var each : topic.partitions()) {
@@ -57,6 +64,38 @@ final class FetchSessionTest {
 
     private void answered(int sessionId) {
         session.answered(FetchResponse.DEFAULT.withSessionId(sessionId));
+    }
+
+    @Test
+    void aRequestOfChangesKeepsTheOtherMembersUntilTheyAreRemoved() {
+        askChanges(first, second);
+        answered(SESSION);
+        second.offset = 25;
+        assertEquals("5/1 1@25", askChanges(second));
+        answered(SESSION);
+
+        session.remove(first);
+
+        assertEquals("5/2 -[0]", askChanges());
+    }
+
+    @Test
+    void aNodeWithoutSessionsIsAskedForAllMembersWithTheServedOnesLast() {
+        askChanges(first, second);
+        answered(0);
+        first.offset = 25;
+
+        assertEquals("0/0 1@0 0@25", askChanges(first));
+    }
+
+    @Test
+    void aChangeThatReplacesAMemberOpensASessionWithAllMembers() {
+        askChanges(first, second);
+        answered(SESSION);
+
+        session.remove(second);
+
+        assertEquals("5/0 0@0 1@0", askChanges(new Asked(ID, 1)));
     }
 
     @Test

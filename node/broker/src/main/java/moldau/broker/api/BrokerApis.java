@@ -60,7 +60,8 @@ public final class BrokerApis {
             return new Shared(produce, new Fetch(parts.shards(), parts.random(),
                     parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                            ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas()),
+                            ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas(),
+                            parts.plugins().authorizer() != null),
                     parts.audit().uses()));
         }
     }

@@ -1,6 +1,7 @@
 package moldau.broker.fetch;
 
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.broker.partition.Throttle;
@@ -12,7 +13,8 @@ import moldau.wire.message.FetchResponse;
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
 public final class Asked {
     /// What one of these takes of the heap, with its place in a session or in a fetch that waits.
-    static final int HEAP_BYTES = 256;
+    static final int HEAP_BYTES = 320;
+    static final Comparator<Asked> BY_RANK = Comparator.comparingLong(each -> each.rank);
 
     // What is asked.
     /// Null as long as its id is one that we do not know.
@@ -35,6 +37,14 @@ public final class Asked {
     // What the client knows, if this is part of a session; -1 before the first answer.
     long toldHighWatermark = -1;
     long toldStartOffset = -1;
+
+    // Its place in the session. Only the connection's event loop touches these.
+    /// Partitions are served in this order. One that was sent records goes to the end.
+    long rank;
+    /// Whether the session's next request has to read it.
+    boolean isDue;
+    /// Null before it is first read, and when it is no longer watched.
+    PartitionWatch watch;
 
     // What was found.
     short error;

@@ -3,7 +3,6 @@ package moldau.broker.fetch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import moldau.base.Loop;
 import moldau.base.Random;
 import moldau.base.Task;
@@ -47,7 +46,8 @@ public final class Fetch {
     /// @param bytesMax `fetch.max.bytes`
     /// @param byRack consumers are sent to the replica in their rack (`replica.selector.class`)
     /// @param chooser a plug-in that sends them where it likes; null without one
-    public record Choice(int self, int bytesMax, boolean byRack, ReplicaChooser chooser) {
+    /// @param hasAuthorizerPlugin permissions can change while the metadata stays the same
+    public record Choice(int self, int bytesMax, boolean byRack, ReplicaChooser chooser, boolean hasAuthorizerPlugin) {
         boolean sendsToFollowers() {
             return byRack || chooser != null;
         }
@@ -86,15 +86,14 @@ public final class Fetch {
             case Found.Sessionless _ -> {
                 var asked = new ArrayList<Asked>();
                 each(body, byId, home, (key, row) -> asked.add(asked(key, row, home)));
-                read(request, body, responder, home, follower, asked, new Answer(0, asked, null));
+                read(request, body, responder, home, follower, asked, new Answer(0, true, null));
             }
             case Found.Opened(FetchSession session) -> {
                 update(session, body, byId, home);
-                Collection<Asked> asked = session.partitions.values();
                 boolean kept = mine.charge(session, home.clock().nowMs());
                 if (kept && follower < 0) sweepLater(home);
-                read(request, body, responder, home, follower, asked,
-                        new Answer(kept ? session.id : 0, asked, session));
+                read(request, body, responder, home, follower, session.partitions.all(),
+                        new Answer(kept ? session.id : 0, true, session));
             }
             case Found.Continued(FetchSession session) -> {
                 int countBefore = session.partitions.size();
@@ -106,22 +105,21 @@ public final class Fetch {
                     }
                 }
                 // An empty session is of no use to anybody.
-                boolean kept = !session.partitions.isEmpty()
+                boolean kept = session.partitions.size() > 0
                         && (!hasChanged || mine.charge(session, home.clock().nowMs()));
                 if (!kept) mine.remove(session);
-                read(request, body, responder, home, follower, session.partitions.values(),
-                        new Answer(kept ? session.id : 0, null, session));
+                read(request, body, responder, home, follower, session.partitions.all(),
+                        new Answer(kept ? session.id : 0, false, session));
             }
         }
     }
 
-    /// @param all what a full answer holds, in order; null for an incremental one
-    private record Answer(int sessionId, Collection<Asked> all, FetchSession session) {}
+    /// @param isFull whether it names all partitions, and not only those with news
+    private record Answer(int sessionId, boolean isFull, FetchSession session) {}
 
     private void read(
             Request request, FetchRequest body, Responder responder, Shard home, int follower,
             Collection<Asked> asked, Answer answer) {
-        if (uses.isOn()) audit(request, home, follower, asked);
         long waitNanos = Math.max(0, body.maxWaitMs()) * 1_000_000L;
         int allowed = Math.min(request.readBytesMax(), choice.bytesMax());
         boolean wantsToWait = waitNanos > 0 && body.minBytes() > 0 && allowed > 0;
@@ -139,11 +137,19 @@ public final class Fetch {
                 wantsToWait && !lacksMemory,
                 allowed == 0);
         FetchSession session = answer.session();
-        if (session != null && session.waiting != null) session.waiting.giveWay();
+        if (session != null) {
+            session.begin(new FetchSession.Caller(request.client().presence(), request.principal(), request.version(),
+                    terms.follower(), terms.reader().brokerEpoch(), terms.committedOnly(), body.rackId().hashCode()));
+        }
+        boolean isKept = answer.sessionId() != 0;
+        if (isKept && follower < 0) authorizeQuiet(session, request, home);
+        Collection<Asked> due = isKept ? session.partitions.takeDue(terms, home) : asked;
+        FetchWatches watches = isKept ? session.partitions.watches() : FetchWatches.ofOneRequest();
+        if (uses.isOn()) audit(request, home, follower, due);
         String listener = request.listener().name();
-        var reading = new Reading(terms, request, asked, shards, () -> {
-            if (session != null) session.waiting = null;
-            List<Asked> told = told(answer);
+        var reading = new Reading(terms, request, due, watches, shards, read -> {
+            if (session != null) session.answered(read);
+            List<Asked> told = told(answer, read);
             count(told, home, follower);
             if (lacksMemory && told.stream().noneMatch(Asked::hasRecords)) {
                 request.client().mute(Math.min(body.maxWaitMs(), REST_MS_MAX), () -> {});
@@ -152,17 +158,35 @@ public final class Fetch {
         });
         if (isCharged) reading.holds(waitingBytes);
         if (session != null) {
-            session.client = request.client().presence();
             request.client().carries((from, to) -> move(session, from, to));
             session.waiting = new FetchSession.Waiting(reading, () ->
                     answers.send(responder, listener, answer.sessionId(), List.of(), home.image()));
         }
-        request.client().uses(reading.owners());
+        request.client().uses(watches.owners());
         responder.whenGone(session == null ? () -> reading.abandon(() -> {}) : () -> session.abandon(reading));
         reading.start();
     }
 
-    /// All of a session is looked at, because another connection can continue it, and permissions change meanwhile.
+    /// A consumer learns with its next request that it has lost a permission, even for a quiet partition. ACLs change
+    /// only with the metadata, but a plug-in has to be asked for each request.
+    private void authorizeQuiet(FetchSession session, Request request, Shard home) {
+        if (request.readable() == null && !uses.isOn()) return;
+        if (session.authorizedAt == home.imageEnd() && !choice.hasAuthorizerPlugin()) return;
+        session.authorizedAt = home.imageEnd();
+        String allowed = null;
+        for (Asked each : session.partitions.all()) {
+            if (each.topic == null || each.topic.equals(allowed)) continue;
+            if (request.readable() == null || request.readable().mayRead(home.image(), each.topic)) {
+                allowed = each.topic;
+                uses.reads(request, allowed, home.image());
+            } else {
+                session.partitions.markDue(each);
+                // The partition's event loop may not have this metadata yet.
+                session.authorizedAt = -1;
+            }
+        }
+    }
+
     private void audit(Request request, Shard home, int follower, Collection<Asked> asked) {
         if (follower >= 0) uses.replicates(request, follower);
         else for (Asked each : asked) uses.reads(request, each.topic, home.image());
@@ -219,19 +243,14 @@ public final class Fetch {
     }
 
     /// What the answer speaks of: all of it, or what is news since the last one.
-    private static List<Asked> told(Answer answer) {
-        FetchSession session = answer.session();
-        if (session == null) return List.copyOf(answer.all());
+    private static List<Asked> told(Answer answer, List<Asked> read) {
+        if (answer.session() == null) return read;
         var told = new ArrayList<Asked>();
-        var withRecords = new ArrayList<Map.Entry<Key, Asked>>();
-        for (var entry : session.partitions.entrySet()) {
-            Asked asked = entry.getValue();
-            if (answer.all() == null && !asked.isNews()) continue;
-            told.add(asked);
-            asked.told();
-            if (asked.hasRecords()) withRecords.add(Map.entry(entry.getKey(), asked));
+        for (Asked each : read) {
+            if (!answer.isFull() && !each.isNews()) continue;
+            told.add(each);
+            each.told();
         }
-        for (var entry : withRecords) session.toTheEnd(entry.getKey(), entry.getValue());
         return told;
     }
 
@@ -239,8 +258,12 @@ public final class Fetch {
         each(body, byId, home, (key, row) -> {
             Asked known = session.partitions.get(key);
             // An id that was unknown when it was first asked for may have got a name since.
-            if (known == null || known.topic == null) session.partitions.put(key, asked(key, row, home));
-            else set(known, row);
+            if (known == null || known.topic == null) {
+                session.partitions.put(key, asked(key, row, home));
+            } else {
+                set(known, row);
+                session.partitions.markDue(known);
+            }
         });
     }
 

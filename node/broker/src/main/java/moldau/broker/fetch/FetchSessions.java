@@ -83,6 +83,7 @@ final class FetchSessions {
         if (session == null || !sessions.remove(session.id, session)) return false;
         memory.release(session.chargedBytes);
         session.chargedBytes = 0;
+        session.leftLoop();
         return true;
     }
 
@@ -93,10 +94,7 @@ final class FetchSessions {
         if (session.privileged) return true;
         memory.release(session.chargedBytes);
         session.chargedBytes = 0;
-        long bytes = 0;
-        for (FetchSession.Key each : session.partitions.keySet()) {
-            bytes += Asked.HEAP_BYTES + (each.topic() == null ? 0 : each.topic().length());
-        }
+        long bytes = session.partitions.heapBytes();
         while (!tryCharge(bytes)) {
             FetchSession spare = sessions.values().stream()
                     .filter(each -> each.chargedBytes > 0 && (each.client.isGone() || isIdle(each, nowMs)))

@@ -30,10 +30,25 @@ final class Lookup {
         return asked.topic != null && asked.topicId.equals(Uuid.ZERO);
     }
 
+    /// Whether another [#read] would find no records and the same offsets as the last, and would tell the leader only
+    /// that the follower is alive. A partition that a limit, a throttle or a cold read holds back is not quiet.
+    static boolean isQuiet(Partition partition, Asked asked, Reading.Terms terms) {
+        if (asked.error != Errors.NONE || asked.divergingEpoch >= 0 || asked.preferredReplica >= 0) return false;
+        Log log = partition.log();
+        boolean isSame = asked.highWatermark == log.highWatermark() && asked.startOffset == log.earliestOffset()
+                && asked.fetchOffset >= log.earliestOffset() && asked.fetchOffset <= log.endOffset();
+        short error = LeaderCheck.check(partition, asked.currentLeaderEpoch, terms.reader().mayAskFollowers());
+        if (!isSame || error != Errors.NONE) return false;
+        if (terms.follower() < 0) return asked.fetchOffset >= partition.visibleEnd(terms.committedOnly());
+        return asked.fetchOffset == log.endOffset() && partition.startWaiters().isEmpty()
+                && partition.leading().isUpToDate(terms.follower(), terms.reader().brokerEpoch());
+    }
+
     /// @param bytesLeft of the whole answer
     /// @param first nothing was found for it yet, so one batch may exceed all limits (KIP-74)
-    static void read(Shard shard, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
-        Partition partition = partition(shard, asked);
+    /// @param partition null if this broker does not have it
+    static void read(
+            Shard shard, Partition partition, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
         // The topic may have come since it was asked for. Rights and counters go by its name.
         if (asked.topic == null && partition != null) asked.topic = partition.name().topic();
         if (!mayRead(shard, asked, terms.reader())) {
@@ -81,6 +96,8 @@ final class Lookup {
             var replica = new Leading.Follower(
                     terms.follower(), terms.reader().brokerEpoch(), asked.followerStartOffset);
             try {
+                // Another session of this follower counts as caught up here, and has to report its offset again.
+                if (partition.leading().isQuiet(terms.follower())) partition.changed();
                 partition.leading().askedBy(terms.follower(), terms.deadlineNanos(), terms.reader().waitMs());
                 partition.fetchedBy(replica, asked.fetchOffset);
             } catch (RuntimeException | Error failure) {

@@ -1,11 +1,11 @@
 package moldau.broker.fetch;
 
 import java.util.ArrayList;
+import moldau.base.Checks;
 import moldau.base.Loop;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.broker.partition.Watch;
 import moldau.wire.Errors;
 
 /// The share of a fetch that one loop owns: read and watched over there.
@@ -15,23 +15,37 @@ final class Part {
     /// A response names so many of them however short memory is.
     private static final int ABORTED_FEW = 64;
 
-    final Shard shard;
+    final LoopWatches watches;
+    private final Shard shard;
     private final Reading reading;
+    /// All that this request has read here.
     private final ArrayList<Asked> asked = new ArrayList<>(1);
-    private ArrayList<Watch> watches;
-    private ArrayList<Asked> changed;
+    /// What the next read looks at.
+    private final ArrayList<PartitionWatch> due = new ArrayList<>(1);
     /// The partition that was the first to have records, and whose first batch may therefore exceed all limits.
-    private Asked front;
-    private boolean gone;
+    private PartitionWatch front;
+    /// Whether the quiet partitions have yet to learn of this fetch, which shows that their follower is alive.
+    private boolean mustCountFetch;
     private boolean holdsUpDeletion;
 
-    Part(Shard shard, Reading reading) {
-        this.shard = shard;
+    Part(LoopWatches watches, Reading reading) {
+        this.watches = watches;
+        this.shard = watches.shard;
         this.reading = reading;
+        this.mustCountFetch = reading.terms().follower() >= 0 && watches.all.isOfSession();
     }
 
-    void add(Asked one) {
-        asked.add(one);
+    /// Between reads, on the home loop.
+    ///
+    /// @param isNew whether this request has not read the partition before
+    void add(PartitionWatch one, boolean isNew) {
+        if (isNew) asked.add(one.asked);
+        due.add(one);
+    }
+
+    /// Between reads, on the home loop.
+    boolean hasWork() {
+        return mustCountFetch || !due.isEmpty();
     }
 
     /// Whether a read has found that a deletion of records waits for this follower. Between reads, on the home loop.
@@ -65,56 +79,78 @@ final class Part {
             }
             reading.failed(bug);
         }
+        due.clear();
+        mustCountFetch = false;
     }
 
     private void readHere(boolean watch) {
-        ArrayList<Asked> now = changed == null ? asked : changed;
-        changed = null;
         int left = reading.terms().maxBytes();
-        for (Asked each : now) each.forgetFindings();
-        if (now != asked) for (Asked each : asked) left -= each.recordBytes();
+        for (PartitionWatch each : due) each.asked.forgetFindings();
+        if (due.size() < asked.size()) for (Asked each : asked) left -= each.recordBytes();
         boolean first = left == reading.terms().maxBytes();
         // It keeps that right when it is read again. Otherwise a large batch would lose to small ones in every fetch.
-        if (now != asked && now.remove(front)) {
-            now.add(0, front);
+        if (front != null && due.remove(front)) {
+            due.add(0, front);
             first = true;
         }
         int abortedCount = 0;
         long foundBytes = 0;
-        for (Asked each : now) {
-            lookUp(each, Math.max(0, left), first);
-            if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
+        for (PartitionWatch next : due) {
+            Asked each = next.asked;
+            boolean mustFindNothing = Checks.ALL && next.isSwept && next.unchanged() != null;
+            next.end();
+            next.isSwept = false;
+            next.wasQuiet = false;
+            Partition partition = Lookup.partition(shard, each);
+            lookUp(partition, each, Math.max(0, left), first);
+            assert !mustFindNothing || !isUnreportedNews(each) : "I101: only a sweep found news of " + each;
+            if (each.abortedCount() > 0) limitAborted(partition, each, abortedCount, first);
             abortedCount += each.abortedCount();
             if (!each.awaitsTier) foundBytes += each.recordBytes();
             holdsUpDeletion |= each.holdsUpDeletion;
             // No more is loaded from the disk than a response can hold.
             left = Math.max(0, left - each.recordBytes() - each.loadingBytes);
             if (first && (each.hasRecords() || each.loadingBytes > 0)) {
-                front = each;
+                front = next;
                 first = false;
             }
+            // A fetch that has found enough is about to be answered, and needs no news.
+            if (partition != null) watch(next, partition, watch && foundBytes < reading.terms().minBytes());
         }
-        // A fetch that has found enough is about to be answered, and needs no news.
-        if (watch && watches == null && !gone && foundBytes < reading.terms().minBytes()) watchAll();
+        if (mustCountFetch) watches.followerFetched(reading.terms());
+    }
+
+    private void watch(PartitionWatch watch, Partition partition, boolean needsNews) {
+        if (watches.all.isOfSession() && Lookup.isQuiet(partition, watch.asked, reading.terms())) {
+            watch.beginQuiet(partition, reading.terms().follower());
+        } else if (needsNews) {
+            watch.begin(partition);
+        }
+    }
+
+    /// A partition cannot report a lost permission, the choice of another replica, or a disk that fails right now.
+    private static boolean isUnreportedNews(Asked one) {
+        return one.isNews() && one.preferredReplica < 0 && one.error != Errors.TOPIC_AUTHORIZATION_FAILED
+                && one.error != Errors.KAFKA_STORAGE_ERROR;
     }
 
     /// Records are sent from their files, but the list of their aborted transactions takes memory. If that is short,
     /// the consumer gets fewer records.
-    private void limitAborted(Asked one, int countBefore, boolean first) {
+    private void limitAborted(Partition partition, Asked one, int countBefore, boolean first) {
         int portion = shard.loop().memoryShares().responses().portionBytes();
         int room = Math.max(0, Math.max(ABORTED_FEW, portion / ABORTED_BYTES) / reading.partCount() - countBefore);
         if (one.abortedCount() <= room) return;
         int bytes = (int) ((long) one.recordBytes() * room / one.abortedCount());
         one.releaseRecords();
-        if (first) lookUp(one, bytes, true);
+        if (first) lookUp(partition, one, bytes, true);
     }
 
-    private void lookUp(Asked one, int left, boolean first) {
+    private void lookUp(Partition partition, Asked one, int left, boolean first) {
         try {
-            Lookup.read(shard, one, reading.terms(), left, first);
+            Lookup.read(shard, partition, one, reading.terms(), left, first);
         } catch (DiskFault fault) {
             one.forgetFindings();
-            one.error = failed(Lookup.partition(shard, one), one.fetchOffset, fault);
+            one.error = failed(partition, one.fetchOffset, fault);
         }
     }
 
@@ -122,35 +158,5 @@ final class Part {
         shard.broken(partition, fault);
         if (fault.kind() == DiskFault.Kind.ROTTEN) return shard.scrubbing().suspect(partition, offset);
         return Errors.KAFKA_STORAGE_ERROR;
-    }
-
-    private void watchAll() {
-        watches = new ArrayList<>(asked.size());
-        for (Asked each : asked) {
-            Partition partition = Lookup.partition(shard, each);
-            if (partition != null) watches.add(partition.watch(() -> reading.run(() -> news(each))));
-        }
-        changed = new ArrayList<>(2);
-    }
-
-    private void news(Asked one) {
-        if (changed == null) changed = new ArrayList<>(2);
-        if (!changed.contains(one)) changed.add(one);
-        if (changed.size() > 1) return; // told already
-        if (shard.loop() == reading.home()) reading.news();
-        else reading.home().insist(reading.task(reading::news));
-    }
-
-    /// Nobody is to hear of news any more, nor of what is only about to be read.
-    void leave() {
-        if (shard.loop() == reading.home()) leaveHere();
-        else if (reading.terms().mayWait()) shard.loop().insist(reading.task(this::leaveHere));
-    }
-
-    private void leaveHere() {
-        gone = true;
-        if (watches == null) return;
-        for (Watch each : watches) each.leave();
-        watches = null;
     }
 }

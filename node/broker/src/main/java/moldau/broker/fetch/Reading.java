@@ -3,17 +3,17 @@ package moldau.broker.fetch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import moldau.base.Clock;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Requester;
-import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waits;
 
-/// One fetch under way: reads all that is asked, and if that is too little waits for more, until
+/// One fetch under way: reads the partitions that are due, and if that is too little waits for more, until
 /// there is enough, something that cannot wait, or the time is up (behaviours 84, 85).
 ///
 /// Partitions of other loops are read over there: each loop's share is a [Part]. With one loop
@@ -30,12 +30,14 @@ final class Reading implements Guard {
     private final Loop home;
     private final Clock clock;
     private final Waits waits;
-    private final Collection<Asked> asked;
+    private final FetchWatches watches;
+    private final long number;
+    /// The partitions that were due at the start, and those that have had news since.
+    private final ArrayList<Asked> asked;
     private final ArrayList<Part> parts = new ArrayList<>(1);
     private final Done done;
     private int awaited;
     private boolean parked;
-    private boolean lookAgain;
     private boolean finished;
     private boolean succeeded;
     private boolean timeUp;
@@ -72,35 +74,41 @@ final class Reading implements Guard {
 
     interface Done {
         /// All findings are in; slices now belong to the receiver.
-        void done();
+        ///
+        /// @param read the partitions that were read, in the order in which they are served
+        void done(List<Asked> read);
     }
 
-    Reading(Terms terms, Requester requester, Collection<Asked> asked, Shards shards, Done done) {
+    /// @param due what is read at once. The other partitions of `watches` are read when they have news
+    Reading(Terms terms, Requester requester, Collection<Asked> due, FetchWatches watches, Shards shards, Done done) {
         this.terms = terms;
         this.requester = requester;
         this.home = requester.loop();
-        this.asked = asked;
+        this.watches = watches;
+        this.number = watches.nextRequest();
+        this.asked = new ArrayList<>(due.size());
         this.done = done;
         this.clock = shards.on(home).clock();
         this.waits = shards.on(home).waits();
-        for (Asked each : asked) {
+        for (Asked each : due) {
             // Nothing is known of an id that no image has: no loop owns it, so we answer ourselves.
-            partOf(shards.of(each.topicId, each.topic, each.partition, home)).add(each);
+            add(watches.watch(each, shards.of(each.topicId, each.topic, each.partition, home)));
         }
+        for (LoopWatches each : watches.loops()) if (each.count > 0) partOf(each);
     }
 
-    private Part partOf(Shard shard) {
-        for (Part each : parts) if (each.shard == shard) return each;
-        var part = new Part(shard, this);
+    private void add(PartitionWatch watch) {
+        boolean isNew = watch.request != number;
+        watch.request = number;
+        if (isNew) asked.add(watch.asked);
+        partOf(watch.loop).add(watch, isNew);
+    }
+
+    private Part partOf(LoopWatches loop) {
+        for (Part each : parts) if (each.watches == loop) return each;
+        var part = new Part(loop, this);
         parts.add(part);
         return part;
-    }
-
-    /// The loops that own what is asked, one bit for each.
-    long owners() {
-        long owners = 0;
-        for (Part each : parts) owners |= 1L << each.shard.loop().index();
-        return owners;
     }
 
     /// So much of the node's memory for sessions was charged for this reading, and is released when it ends.
@@ -121,14 +129,20 @@ final class Reading implements Guard {
     }
 
     private void read() {
-        awaited = parts.size();
-        if (awaited == 0) {
+        if (parts.isEmpty()) {
             // Nothing is asked, as when a session is closed: there is nothing to wait for.
             finish();
             return;
         }
         boolean watch = terms.mayWait() && !timeUp;
-        for (Part part : new ArrayList<>(parts)) part.read(watch);
+        // This call counts as one part, so that the reading cannot end before all parts have begun.
+        awaited = 1;
+        for (Part part : parts) {
+            if (!part.hasWork()) continue;
+            awaited++;
+            part.read(watch);
+        }
+        partRead();
     }
 
     int partCount() {
@@ -162,7 +176,7 @@ final class Reading implements Guard {
         }
         parked = true;
         for (Part each : parts) if (each.holdsUpDeletion()) shortenWait();
-        if (lookAgain) look();
+        if (!watches.awaitNews(this)) look();
     }
 
     private void shortenWait() {
@@ -170,15 +184,17 @@ final class Reading implements Guard {
         if (soonNanos < deadlineNanos) waitUntil(soonNanos);
     }
 
-    /// There is news in one of the parts. On the home loop.
-    void news() {
-        lookAgain = true;
-        if (parked && !finished) home.atTurnEnd(task(this::look));
+    /// A partition has news. It is read at the end of the turn, together with all others that have. On any loop.
+    void wake() {
+        run(() -> {
+            if (home.isCurrent()) home.atTurnEnd(task(this::look));
+            else home.insist(task(this::wake));
+        });
     }
 
     private void look() {
-        if (!parked || !lookAgain || finished) return;
-        lookAgain = false;
+        if (!parked || finished) return;
+        for (PartitionWatch each : watches.takeNews()) if (!each.isClosed) add(each);
         parked = false;
         read();
     }
@@ -208,9 +224,10 @@ final class Reading implements Guard {
         assert !finished;
         end();
         try {
+            if (watches.isOfSession()) asked.sort(Asked.BY_RANK);
             cutToMaxBytes();
             copyHeapRecords();
-            done.done();
+            done.done(asked);
         } catch (RuntimeException | Error bug) {
             for (Asked each : asked) each.releaseRecords();
             throw bug;
@@ -269,7 +286,8 @@ final class Reading implements Guard {
         if (chargedBytes > 0) home.memoryShares().sessions().release(chargedBytes);
         if (terms.mayWait()) waits.readEnds();
         if (timer != null) timer.cancel();
-        for (Part part : parts) part.leave();
+        watches.stopWaiting();
+        if (terms.mayWait() && !watches.isOfSession()) asked.forEach(watches::close);
     }
 
     private void release() {

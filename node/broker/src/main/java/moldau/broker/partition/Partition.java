@@ -116,6 +116,7 @@ public final class Partition {
     public void moved(Log copy, LogDir directory) {
         this.log = copy;
         this.directory = directory;
+        changed();
     }
 
     public Shard shard() {
@@ -141,6 +142,7 @@ public final class Partition {
         durability(of.durability());
         leadingThrottled = of.leading().has(name.partition(), broker);
         followingThrottled = of.following().has(name.partition(), broker);
+        changed();
     }
 
     /// What was written before may not be on the platter, and counts only when it is.
@@ -215,6 +217,7 @@ public final class Partition {
         int before = leading.replicas().isr().length;
         if (leading.replicas(replicas, nowMs)) inSyncChanged();
         shard.traffic().inSyncChanged(before, replicas.isr().length);
+        changed();
     }
 
     /// The high watermark moved because other replicas count now.
@@ -351,6 +354,7 @@ public final class Partition {
 
     public void mirror(TopicMirror mirror) {
         this.mirror = mirror;
+        changed();
     }
 
     /// Whether the leader fills the log from another cluster. The log then has that cluster's epochs only.
@@ -430,6 +434,7 @@ public final class Partition {
     ///
     /// @return files to be deleted later, or null
     public Removal truncateTo(long offset) {
+        changed();
         Removal removal = log.truncateTo(offset, shard.wallMs());
         if (move != null) move.truncatedTo(offset);
         return removal;
@@ -439,6 +444,7 @@ public final class Partition {
     ///
     /// @return files to be deleted later
     public Removal truncateFully(long offset) {
+        changed();
         Removal removal = log.truncateFully(offset, shard.wallMs());
         if (move != null) move.truncatedFully();
         return removal;
@@ -446,6 +452,7 @@ public final class Partition {
 
     /// As [#truncateFully], behind what the tier has.
     public Removal beginAnew(Tier.Beginning beginning) {
+        changed();
         Removal removal = log.truncateFully(beginning.offset(), shard.wallMs());
         log.tier().continueFrom(beginning.past().history(), beginning.past().producers());
         if (move != null) move.truncatedFully();
@@ -507,6 +514,7 @@ public final class Partition {
 
     /// Tells `waiter` when the [#lowWatermark] has reached `offset`.
     public void whenStartsAt(long offset, Waiter waiter) {
+        changed();
         if (leading == null) waiter.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         else if (lowWatermark() >= offset) waiter.committed();
         else startWaiters.add(offset, waiter);
@@ -565,6 +573,7 @@ public final class Partition {
     }
 
     private void confirmStartAbove(long before) {
+        changed();
         if (log.tier().isStartUnflushed()) syncing.now();
         if (log.earliestOffset() == before || log.settings().tiering().isOn()) return;
         checkpointedStart = Math.min(checkpointedStart, before);
@@ -573,6 +582,7 @@ public final class Partition {
 
     /// `log-start-offset-checkpoint` has this start now.
     public void startCheckpointed(long offset) {
+        changed();
         boolean isBehind = offset < log.tier().deletedBefore();
         checkpointedStart = isBehind ? offset : Long.MAX_VALUE;
         // The start may have risen again meanwhile.
@@ -601,6 +611,16 @@ public final class Partition {
     /// Readers that found nothing may find something now.
     public void news() {
         watchers.news();
+    }
+
+    /// As [News#changed]. Fetches skip quiet partitions, so every change that they depend on must call this or [#news].
+    public void changed() {
+        watchers.changed();
+    }
+
+    /// Whether the partition may have changed in this turn, and its watchers are told only at the end of the turn.
+    public boolean hasNewsPending() {
+        return gathered || isGone();
     }
 
     public Syncing syncing() {

@@ -1,7 +1,7 @@
 package moldau.broker.partition;
 
-/// Those who want to hear of any news of one partition: fetches that found too little. A ring, so
-/// that adding and leaving cost nothing whatever their number.
+/// Those who want to hear of any news of one partition: fetch sessions, fetches that wait, and its fetcher.
+/// A ring, so that adding and leaving cost nothing whatever their number.
 final class Watchers {
     private final Seat ring = new Seat(null);
 
@@ -45,6 +45,10 @@ final class Watchers {
             // Whoever left took its link along: begin again, those told have nothing new to say.
             each = following.next == null && following != ring ? ring.next : following;
         }
+    }
+
+    void changed() {
+        for (Seat each = ring.next; each != ring; each = each.next) each.watcher.changed();
     }
 
     boolean isEmpty() {

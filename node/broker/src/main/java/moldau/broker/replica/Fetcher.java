@@ -3,11 +3,13 @@ package moldau.broker.replica;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import moldau.base.Checks;
 import moldau.base.Clock;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.metrics.FollowerFigures;
+import moldau.broker.partition.News;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Throttle;
 import moldau.replication.isr.Cut;
@@ -21,6 +23,9 @@ import org.slf4j.LoggerFactory;
 /// what becomes ready while that request waits for news goes by another [Lane], so that a partition
 /// with something to do never waits for quiet ones. Lanes that are free together become one again.
 ///
+/// A partition stays in its lane's fetch session, and is looked at only when it is due: after a response has named it,
+/// after its log or its metadata has changed, and for as long as it is throttled or cannot be fetched.
+///
 /// Throttled partitions have a lane of their own. A leader sends a batch that is larger than a paced portion only if
 /// it comes first in the response (KIP-74), so these partitions must take turns at the front. Beside a busy partition
 /// that is in sync, they would never get there.
@@ -32,6 +37,8 @@ final class Fetcher {
     /// A leader does not respond when its throttle allows more, but only when the fetch has timed out. Meanwhile,
     /// other throttled partitions wait for the lane.
     private static final int THROTTLED_WAIT_MS_MAX = 50;
+    /// All partitions are looked at this often, so that a change that a bug has left unreported is only late.
+    private static final long SWEEP_MS = 5_000;
     private static final long NOT_KEPT = Long.MIN_VALUE;
     private static final Comparator<Followed> LONGEST_WAIT_FIRST = Comparator.comparingLong(each -> each.servedMs);
 
@@ -47,7 +54,9 @@ final class Fetcher {
     private final Lane[] lanes = new Lane[LANES];
     /// Null until a partition is throttled.
     private Lane throttledLane;
-    private ArrayList<Followed> followed = new ArrayList<>();
+    private final List<Followed> followed = new ArrayList<>();
+    private final List<Followed> due = new ArrayList<>();
+    private long sweptMs;
     private boolean willSend;
     private boolean closed;
     private Loop.Timer timer;
@@ -58,6 +67,7 @@ final class Fetcher {
         this.leader = leader;
         this.loop = all.shard().loop();
         this.clock = all.shard().clock();
+        this.sweptMs = clock.nowMs();
         this.guard = all.job(leader);
         this.send = guard.task(this::send);
         this.notice = new EpochNotice(all, leader);
@@ -73,14 +83,33 @@ final class Fetcher {
     }
 
     void add(Followed one) {
+        one.watch = one.partition.watch(new News() {
+            @Override
+            public void news() {
+                markDue(one);
+            }
+
+            @Override
+            public void changed() {
+                markDue(one);
+            }
+        });
         followed.add(one);
+        markDue(one);
         one.partition.onSynced(() -> synced(one));
         wake();
     }
 
     private void synced(Followed one) {
         if (one.partition.log().isSettled()) one.following.settled();
-        if (!one.isAsked) wake();
+        markDue(one);
+        if (!one.isAsked && !one.isFetching()) wake();
+    }
+
+    /// Has the partition looked at before the next fetch.
+    void markDue(Followed one) {
+        if (!one.isDue) due.add(one);
+        one.isDue = true;
     }
 
     /// Something may be asked that could not before.
@@ -99,29 +128,25 @@ final class Fetcher {
         if (timer != null) timer.cancel();
         timer = null;
         long nowMs = clock.nowMs();
+        if (Checks.ALL) checkSkipped(nowMs);
+        gatherDue(lane, nowMs);
         long resumesMs = Long.MAX_VALUE;
         boolean isOneSyncing = false;
-        var ready = new ArrayList<Followed>(followed.size());
+        var ready = new ArrayList<Followed>(due.size());
         var throttled = new ArrayList<Followed>();
-        var current = new ArrayList<Followed>(followed.size());
-        for (Followed each : followed) {
-            if (!each.isCurrent()) continue;
-            current.add(each);
+        for (Followed each : due) {
+            if (each.isFetching()) continue;
             if (each.mayBeAsked(nowMs)) {
+                each.countResponses();
                 each.isThrottled = isThrottled(each);
-                (each.isThrottled && !mayBeJoining(each) ? throttled : ready).add(each);
-            }
-            else if (!each.following.mayFetch(nowMs)) {
-                resumesMs = Math.min(resumesMs, each.following.resumesMs());
+                boolean isHeldBack = each.isThrottled && !mayBeJoining(each);
+                if (each.lane() != (isHeldBack ? throttledLane : lane)) each.leaveLane();
+                (isHeldBack ? throttled : ready).add(each);
             } else {
-                isOneSyncing |= !each.isAsked;
+                each.leaveLane();
+                if (each.following.mayFetch(nowMs)) isOneSyncing |= !each.isAsked;
+                else resumesMs = Math.min(resumesMs, each.following.resumesMs());
             }
-        }
-        if (current.size() < followed.size()) notice.send(followed, all.endpoint(leader), nowMs);
-        followed = current;
-        if (followed.isEmpty()) {
-            // Perhaps for good: an answer under way is for partitions that follow no more.
-            closeLanes();
         }
         if (lane != null) resumesMs = Math.min(resumesMs, ask(lane, ready, isOneSyncing, nowMs));
         if (mayCopy && !throttled.isEmpty()) resumesMs = Math.min(resumesMs, askThrottled(throttled, nowMs));
@@ -130,10 +155,46 @@ final class Fetcher {
         }
     }
 
+    /// @param lane the one that fetches next, and takes over the partitions of other free lanes; null if all are busy
+    private void gatherDue(Lane lane, long nowMs) {
+        for (Lane each : lanes) if (each != lane && !each.isBusy() && !each.isEmpty()) each.release();
+        if (nowMs - sweptMs >= SWEEP_MS) {
+            sweptMs = nowMs;
+            followed.forEach(this::markDue);
+        }
+        boolean hasOneLeft = false;
+        for (Followed each : due) hasOneLeft |= !each.isCurrent();
+        if (hasOneLeft) dropThoseThatLeft(nowMs);
+    }
+
+    private void dropThoseThatLeft(long nowMs) {
+        notice.send(followed, all.endpoint(leader), nowMs);
+        for (Followed each : followed) {
+            if (each.isCurrent()) continue;
+            each.leaveLane();
+            each.watch.leave();
+        }
+        followed.removeIf(each -> !each.isCurrent());
+        due.removeIf(each -> !each.isCurrent());
+        // Perhaps for good: an answer under way is for partitions that follow no more.
+        if (followed.isEmpty()) closeLanes();
+    }
+
+    private void checkSkipped(long nowMs) {
+        for (Followed each : followed) {
+            if (each.isDue || each.partition.hasNewsPending()) continue;
+            assert each.isCurrent() && each.lane() != null && each.mayBeAsked(nowMs) && each.isKnownToLeader()
+                    && !mayBeThrottled(each) : "I101: a follower would skip a change of " + each;
+        }
+    }
+
     /// @return when to try again, or `Long.MAX_VALUE` if there is no need
     private long ask(Lane lane, List<Followed> ready, boolean isOneSyncing, long nowMs) {
         if (keepsLastLane(isOneSyncing, nowMs)) return lastLaneKeptUntilMs;
-        if (!ready.isEmpty()) lane.ask(all.endpoint(leader), ready, all.rules().waitMs());
+        // Whether a throttle holds a partition back changes with time, and nothing reports that.
+        for (Followed each : ready) each.isDue = mayBeThrottled(each);
+        due.removeIf(each -> !each.isDue);
+        if (!ready.isEmpty() || !lane.isEmpty()) lane.ask(all.endpoint(leader), ready, all.rules().waitMs());
         return Long.MAX_VALUE;
     }
 
@@ -163,11 +224,15 @@ final class Fetcher {
 
     /// Whether the throttle may hold this replica back: only one that is not in sync (KIP-73).
     private boolean isThrottled(Followed one) {
+        return mayBeThrottled(one)
+                && !all.shard().oversight().hasLeftEarly(one.partition, all.self().id(), one.caughtUpMs);
+    }
+
+    private boolean mayBeThrottled(Followed one) {
         if (!one.partition.isFollowingThrottled()) return false;
         PartitionImage image = all.shard().image().partition(
                 one.partition.topicId(), one.partition.name().partition());
-        return image == null || !image.isr().has(all.self().id())
-                && !all.shard().oversight().hasLeftEarly(one.partition, all.self().id(), one.caughtUpMs);
+        return image == null || !image.isr().has(all.self().id());
     }
 
     /// A leader waits for a replica from the moment it proposes it for the ISR, which this broker learns only later.
@@ -251,6 +316,7 @@ final class Fetcher {
         closed = true;
         if (timer != null) timer.cancel();
         timer = null;
+        for (Followed each : followed) each.watch.leave();
         notice.close();
         closeLanes();
     }

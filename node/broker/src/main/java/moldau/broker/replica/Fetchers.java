@@ -92,6 +92,10 @@ public final class Fetchers implements Component {
     @Override
     public void applied(ClusterDelta delta) {
         if (stopped) return;
+        // Whether a replica is throttled depends on the ISR in the image, which the shard has only now.
+        delta.eachPartition((topic, index, _, _) -> {
+            if (shard.held(topic.id(), index) instanceof Partition held) held.changed();
+        });
         if (count != perLeader.getAsInt()) spread();
         for (Fetcher[] of : byLeader.values()) {
             for (Fetcher each : of) if (each != null) each.wake();

@@ -1,6 +1,7 @@
 package moldau.broker.replica;
 
 import moldau.broker.partition.Partition;
+import moldau.broker.partition.Watch;
 import moldau.log.Log;
 import moldau.log.LogSettings;
 import moldau.replication.isr.Copy;
@@ -13,8 +14,16 @@ import moldau.wire.message.FetchRequest;
 final class Followed extends FetchSession.Member implements Copy {
     final Partition partition;
     final Following following;
-    /// Part of a request that is not answered.
+    /// Whether a request for the leader's offsets or epochs is under way, so that it must not be fetched.
     boolean isAsked;
+    /// Whether its fetcher has to look at it before the next fetch.
+    boolean isDue;
+    /// Tells its fetcher of the partition's changes.
+    Watch watch;
+    /// The lane whose fetch session has it; null if none has.
+    private Lane lane;
+    /// How many responses that lane had received when this joined it.
+    private long responsesBefore;
     /// Whether the follower's throttle may hold it back, as of the latest request.
     boolean isThrottled;
     /// How long the latest response with throttled records took.
@@ -54,6 +63,35 @@ final class Followed extends FetchSession.Member implements Copy {
         return leaderHighWatermark >= 0 && endOffset() >= leaderHighWatermark;
     }
 
+    /// Brings [#caughtUpMs] up to date. A response counts for all partitions of its lane, even those it leaves out.
+    void countResponses() {
+        if (lane != null && lane.responses() > responsesBefore && isCurrent() && hasCaughtUp()) {
+            caughtUpMs = lane.answeredMs();
+        }
+    }
+
+    Lane lane() {
+        return lane;
+    }
+
+    void join(Lane next) {
+        if (lane == next) return;
+        leaveLane();
+        lane = next;
+        responsesBefore = next.responses();
+    }
+
+    void leaveLane() {
+        countResponses();
+        if (lane != null) lane.remove(this);
+        lane = null;
+    }
+
+    /// Whether it is part of a fetch that has no response yet.
+    boolean isFetching() {
+        return lane != null && lane.isBusy();
+    }
+
     /// Under `moldau.durability=fsync` a fetch offset promises what is on the platter (I17).
     boolean mayBeAsked(long nowMs) {
         if (isAsked || !following.mayFetch(nowMs)) return false;
@@ -66,17 +104,25 @@ final class Followed extends FetchSession.Member implements Copy {
     protected boolean note(int unthrottledMax) {
         int bytesMax = !isThrottled ? unthrottledMax
                 : Math.min(unthrottledMax, partition.shard().throttles().following().pacedBytes(roundTripMs));
-        Log log = partition.log();
-        int epoch = freshCopy.isProbing() ? -1 : following.lastFetchedEpoch(this, log.latestEpoch());
-        long offset = freshCopy.isProbing() ? FreshCopy.PROBE_OFFSET : log.endOffset();
-        isAsked = true;
-        boolean same = fetchOffset == offset && startOffset == partition.confirmedStart()
-                && latestEpoch == epoch && bytes == bytesMax;
-        fetchOffset = offset;
+        boolean same = isKnownToLeader() && bytes == bytesMax;
+        fetchOffset = nextOffset();
         startOffset = partition.confirmedStart();
-        latestEpoch = epoch;
+        latestEpoch = nextEpoch();
         bytes = bytesMax;
         return !same;
+    }
+
+    /// Whether the last fetch has told the leader where this log stands now.
+    boolean isKnownToLeader() {
+        return fetchOffset == nextOffset() && startOffset == partition.confirmedStart() && latestEpoch == nextEpoch();
+    }
+
+    private long nextOffset() {
+        return freshCopy.isProbing() ? FreshCopy.PROBE_OFFSET : endOffset();
+    }
+
+    private int nextEpoch() {
+        return freshCopy.isProbing() ? -1 : following.lastFetchedEpoch(this, partition.log().latestEpoch());
     }
 
     @Override

@@ -19,7 +19,7 @@ import moldau.wire.message.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One connection to a leader and the fetch that is under way on it.
+/// One connection to a leader with its fetch session, and the fetch that is under way on it.
 final class Lane {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
     private static final long LATEST = -1;
@@ -34,9 +34,10 @@ final class Lane {
     private final Fetcher fetcher;
     private final Peers peers;
     private final Portion portion;
-    private List<Followed> asked = List.of();
     private Link.Reply underWay;
     private long askedMs;
+    private long responses;
+    private long answeredMs;
     private final FetchSession<Followed> session = new FetchSession<>();
 
     Lane(Fetchers all, Fetcher fetcher) {
@@ -50,9 +51,39 @@ final class Lane {
         return underWay != null;
     }
 
+    boolean isEmpty() {
+        return session.isEmpty();
+    }
+
+    /// How many fetches have succeeded.
+    long responses() {
+        return responses;
+    }
+
+    /// When the latest of them did.
+    long answeredMs() {
+        return answeredMs;
+    }
+
+    /// For [Followed#leaveLane].
+    void remove(Followed one) {
+        session.remove(one);
+    }
+
+    /// Gives all partitions back to the fetcher, and returns them.
+    List<Followed> release() {
+        List<Followed> members = session.members();
+        for (Followed each : members) {
+            each.leaveLane();
+            fetcher.markDue(each);
+        }
+        return members;
+    }
+
+    /// Fetches `ready`, and the partitions that the lane has already.
     void ask(Endpoint at, List<Followed> ready, int waitMs) {
         assert !isBusy();
-        asked = ready;
+        for (Followed each : ready) each.join(this);
         askedMs = all.shard().clock().nowMs();
         all.requests++;
         CopyRules rules = all.rules();
@@ -73,13 +104,12 @@ final class Lane {
                 if (underWay == this) fetcher.guard().run(() -> lost(why.why()));
             }
         };
-        peers.at(at).ask(session.request(request, ready, rules.partitionBytes()), underWay);
+        peers.at(at).ask(session.requestChanges(request, ready, rules.partitionBytes()), underWay);
     }
 
     private void lost(String why) {
         underWay = null;
-        List<Followed> lost = asked;
-        asked = List.of();
+        List<Followed> lost = release();
         session.end();
         portion.missed();
         LOG.debug("No response from broker {}: {}", fetcher.leader(), why);
@@ -88,15 +118,12 @@ final class Lane {
 
     private void heard(FetchResponse answer) {
         underWay = null;
-        List<Followed> mine = asked;
-        asked = List.of();
         portion.arrived();
         if (answer.errorCode() != Errors.NONE) {
-            refused(answer.errorCode(), mine);
+            refused(answer.errorCode(), release());
             return;
         }
         fetcher.answered();
-        for (Followed each : mine) each.isAsked = false;
         session.answered(answer);
         for (FetchResponse.Topic topic : answer.responses()) {
             for (FetchResponse.Partition row : topic.partitions()) {
@@ -111,8 +138,8 @@ final class Lane {
                 if (of != null) written(of, row);
             }
         }
-        long nowMs = all.shard().clock().nowMs();
-        for (Followed each : mine) if (each.isCurrent() && each.hasCaughtUp()) each.caughtUpMs = nowMs;
+        responses++;
+        answeredMs = all.shard().clock().nowMs();
         fetcher.wake();
     }
 
@@ -123,7 +150,6 @@ final class Lane {
             fetcher.failed(mine, Errors.name(error));
             return;
         }
-        for (Followed each : mine) each.isAsked = false;
         fetcher.wake();
     }
 
@@ -134,6 +160,8 @@ final class Lane {
     }
 
     private void taken(Followed of, FetchResponse.Partition row) {
+        fetcher.markDue(of);
+        of.countResponses();
         if (row.highWatermark() >= 0) of.leaderHighWatermark = row.highWatermark();
         boolean isProbe = of.freshCopy.isProbing();
         if (!isProbe && of.endOffset() != of.fetchOffset || !of.following.mayFetch(Long.MAX_VALUE)) return;
@@ -306,8 +334,7 @@ final class Lane {
     /// Drops the connection and what is under way on it.
     void close() {
         underWay = null;
-        for (Followed each : asked) each.isAsked = false;
-        asked = List.of();
+        release();
         session.end();
         peers.close();
     }

@@ -240,6 +240,7 @@ public final class Proposals implements Shard.Joins, Component {
                 if (leading.accepted(one.proposal(), isr, row.partitionEpoch(), shard.clock().nowMs())) {
                     one.partition().inSyncChanged();
                 }
+                one.partition().changed();
                 shard.traffic().inSyncChanged(before, leading.replicas().isr().length);
             }
             case Errors.INELIGIBLE_REPLICA, Errors.OPERATION_NOT_ATTEMPTED -> {

@@ -61,7 +61,8 @@ class ReadingTest {
             Loop home = at[0].loop();
             var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
                     reader, true, false);
-            var reading = new Reading(terms, Requester.on(home, Assertions::fail), asked, shards, () -> done++);
+            var reading = new Reading(terms, Requester.on(home, Assertions::fail), asked, FetchWatches.ofOneRequest(),
+                    shards, _ -> done++);
             reading.start();
             return reading;
         }

@@ -57,7 +57,7 @@ public final class CopyTimes {
         if (replica.counts) return true;
         long nowMs = survey.nowMs();
         boolean isAway = nowMs - replica.fetchedMs() >= STUCK_MS && !survey.isSuspect(replica.id);
-        if (isAway || nowMs - replica.caughtUpMs > survey.lagMsMax()) replica.hasCaughtUp = false;
+        if (isAway || nowMs - replica.caughtUpMs() > survey.lagMsMax()) replica.hasCaughtUp = false;
         return replica.hasCaughtUp;
     }
 

@@ -244,6 +244,29 @@ public final class Leading {
         if (progressOf(id) instanceof Progress it) it.asks(request, waitMs);
     }
 
+    /// Whether the follower is in the ISR and has reported the whole log, so that the same fetch again would only show
+    /// that it is alive.
+    public boolean isUpToDate(int id, long brokerEpoch) {
+        return progressOf(id) instanceof Progress it && replicas.isInSync(id) && it.endOffset == endOffset
+                && it.brokerEpoch == brokerEpoch;
+    }
+
+    /// From now on, each fetch of the session counts as a fetch at the end of this log, by a follower that
+    /// [#isUpToDate]. The caller must call [#endQuiet] as soon as the log grows.
+    public void beginQuiet(int id, SessionFetches session) {
+        progressOf(id).beginQuiet(session);
+    }
+
+    /// Later fetches of the session no longer count for this partition.
+    public void endQuiet(int id, SessionFetches session) {
+        if (progressOf(id) instanceof Progress it && it.quietIn() == session) it.endQuiet();
+    }
+
+    /// Whether the follower is between [#beginQuiet] and [#endQuiet].
+    public boolean isQuiet(int id) {
+        return progressOf(id) instanceof Progress it && it.quietIn() != null;
+    }
+
     /// A fetch has named a newer leader epoch. If it is a follower's, that follower has left us for good.
     public void newerEpochNamedBy(int id) {
         if (progressOf(id) instanceof Progress it) it.isInNewerEpoch = true;
@@ -326,7 +349,7 @@ public final class Leading {
         if (of == null || id == replicas.self() || !Replicas.contains(replicas.isr(), id)) {
             return false;
         }
-        return of.endOffset != endOffset && nowMs - of.caughtUpMs > lagMsMax;
+        return of.endOffset != endOffset && nowMs - of.caughtUpMs() > lagMsMax;
     }
 
     /// End of the follower's log as its last fetch told; [#UNKNOWN] if it has not fetched.
@@ -359,7 +382,7 @@ public final class Leading {
     /// When the follower was level with us last, in milliseconds of the clock given to [#fetched].
     public long caughtUpMsOf(int id) {
         Progress of = progressOf(id);
-        return of == null ? UNKNOWN : of.caughtUpMs;
+        return of == null ? UNKNOWN : of.caughtUpMs();
     }
 
     /// The least start among the logs of all replicas that live; [#UNKNOWN] while one of them has not
@@ -409,6 +432,7 @@ public final class Leading {
         assert proposal == null || proposal.partitionEpoch() == replicas.partitionEpoch() : proposal;
         for (Progress each : progress) {
             assert each.endOffset <= endOffset : each + " > " + endOffset;
+            assert each.quietIn() == null || each.endOffset == endOffset : each + " is behind and counts as caught up";
             boolean mustCount = Replicas.contains(replicas.isr(), each.id);
             assert each.counts || !mustCount : each + " is in sync and does not count";
         }

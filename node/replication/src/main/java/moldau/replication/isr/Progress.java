@@ -19,7 +19,7 @@ final class Progress {
     /// The high watermark that the last answer to it told.
     long toldHighWatermark = Leading.UNKNOWN;
     /// When it was level with the leader last.
-    long caughtUpMs;
+    private long caughtUpMs;
     /// Whether a fetch has shown it level since it was last away.
     boolean hasCaughtUp;
     /// Whether it has named a newer leader epoch than this leader's.
@@ -37,6 +37,9 @@ final class Progress {
     private long fetchedEnd = Leading.UNKNOWN;
     /// How often it asked again for what there was when it asked before.
     private int repeats;
+    /// The session whose fetches count for this partition without being read; null unless the partition is quiet.
+    private SessionFetches session;
+    private long fetchesCounted;
 
     Progress(int id, long caughtUpMs) {
         this.id = id;
@@ -44,9 +47,42 @@ final class Progress {
         this.followedMs = caughtUpMs;
     }
 
+    void beginQuiet(SessionFetches in) {
+        assert session == null : this;
+        session = in;
+        fetchesCounted = in.count;
+    }
+
+    void endQuiet() {
+        countQuietFetches();
+        session = null;
+    }
+
+    /// @return null unless the partition is quiet
+    SessionFetches quietIn() {
+        return session;
+    }
+
+    /// Has the same effect as [#asks] and [#fetched] at the end of the log, for each new fetch of the session.
+    private void countQuietFetches() {
+        if (session == null || session.count == fetchesCounted) return;
+        fetchesCounted = session.count;
+        if (session.request != request) followedMs = Math.max(fetchedMs, session.previousMs);
+        request = session.request;
+        waitMs = session.waitMs;
+        fetchedMs = session.latestMs;
+        caughtUpMs = session.latestMs;
+    }
+
+    long caughtUpMs() {
+        countQuietFetches();
+        return caughtUpMs;
+    }
+
     /// A request may have waited in a socket while the leader was paused and deposed. It proves only that the follower
     /// took the response to the one before.
     void asks(long request, int waitMs) {
+        endQuiet();
         if (request != this.request && fetchedEnd != Leading.UNKNOWN) followedMs = fetchedMs;
         this.request = request;
         this.waitMs = waitMs;
@@ -54,11 +90,13 @@ final class Progress {
 
     /// The follower of a quiet partition confirms one long poll with the next, and is given the time for that.
     boolean hasLeft(long nowMs, long silenceMs) {
+        countQuietFetches();
         return isInNewerEpoch || nowMs - followedMs >= Math.max(silenceMs, 3L * waitMs);
     }
 
     /// When its latest fetch was read; [CopyTime#NEVER] before the first.
     long fetchedMs() {
+        countQuietFetches();
         return fetchedEnd == Leading.UNKNOWN ? CopyTime.NEVER : fetchedMs;
     }
 

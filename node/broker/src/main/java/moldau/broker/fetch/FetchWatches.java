@@ -1,0 +1,116 @@
+package moldau.broker.fetch;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.broker.partition.Shard;
+
+/// Collects the partitions of a fetch that have changed since they were read. A session keeps its watches from one
+/// request to the next, and a fetch without a session has its own.
+///
+/// The event loops of the partitions add to it. Everything else is called on the connection's loop.
+final class FetchWatches {
+    private final boolean isOfSession;
+    private final List<LoopWatches> loops = new ArrayList<>(1);
+    private long requests;
+
+    // The lock of this object guards these three.
+    private List<PartitionWatch> news = new ArrayList<>();
+    private List<PartitionWatch> changes = new ArrayList<>();
+    private Reading waiting;
+
+    private FetchWatches(boolean isOfSession) {
+        this.isOfSession = isOfSession;
+    }
+
+    static FetchWatches ofSession() {
+        return new FetchWatches(true);
+    }
+
+    static FetchWatches ofOneRequest() {
+        return new FetchWatches(false);
+    }
+
+    boolean isOfSession() {
+        return isOfSession;
+    }
+
+    /// Returns a number for a new request, from 1.
+    long nextRequest() {
+        return ++requests;
+    }
+
+    /// Returns the partition's watch. It gets a new one if its topic was created again and now belongs to another loop.
+    PartitionWatch watch(Asked asked, Shard owner) {
+        if (asked.watch != null && asked.watch.loop.all == this && asked.watch.loop.shard == owner) return asked.watch;
+        close(asked);
+        asked.watch = on(owner).open(asked);
+        return asked.watch;
+    }
+
+    private LoopWatches on(Shard shard) {
+        for (LoopWatches each : loops) if (each.shard == shard) return each;
+        loops.add(new LoopWatches(this, shard));
+        return loops.getLast();
+    }
+
+    void close(Asked asked) {
+        if (asked.watch == null || asked.watch.loop.all != this) return;
+        asked.watch.loop.close(asked.watch);
+        asked.watch = null;
+    }
+
+    List<LoopWatches> loops() {
+        return loops;
+    }
+
+    /// The loops that own the partitions, one bit for each.
+    long owners() {
+        long owners = 0;
+        for (LoopWatches each : loops) if (each.count > 0) owners |= 1L << each.shard.loop().index();
+        return owners;
+    }
+
+    /// Has the partition read again by the request that waits, or else by the next one.
+    void addNews(PartitionWatch watch) {
+        Reading woken;
+        synchronized (this) {
+            if (!watch.isQueued) news.add(watch);
+            watch.isQueued = true;
+            woken = waiting;
+            waiting = null;
+        }
+        if (woken != null) woken.wake();
+    }
+
+    /// Has the partition read by the next request.
+    synchronized void addChange(PartitionWatch watch) {
+        changes.add(watch);
+    }
+
+    synchronized List<PartitionWatch> takeNews() {
+        if (news.isEmpty()) return List.of();
+        List<PartitionWatch> taken = news;
+        news = new ArrayList<>();
+        for (PartitionWatch each : taken) each.isQueued = false;
+        return taken;
+    }
+
+    synchronized List<PartitionWatch> takeChanges() {
+        if (changes.isEmpty()) return List.of();
+        List<PartitionWatch> taken = changes;
+        changes = new ArrayList<>();
+        return taken;
+    }
+
+    /// Wakes `reading` once, at the next news.
+    ///
+    /// @return false if there is news already, and then it is not woken
+    synchronized boolean awaitNews(Reading reading) {
+        if (news.isEmpty()) waiting = reading;
+        return news.isEmpty();
+    }
+
+    synchronized void stopWaiting() {
+        waiting = null;
+    }
+}
