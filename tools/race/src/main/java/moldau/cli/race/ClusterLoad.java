@@ -8,7 +8,9 @@ enum ClusterLoad {
     LZ4("cluster-lz4"),
     ZSTD("cluster-zstd"),
     BACKLOG("cluster-backlog"),
-    /// It follows the other loads of warm brokers, which are busy for long after so many partitions are deleted.
+    /// These two follow the other loads of warm brokers, which are busy for long after so many partitions are
+    /// deleted.
+    QUIET("cluster-quiet"),
     CONNECTIONS("cluster-connections"),
     COLD("cluster-cold");
 

@@ -5,6 +5,7 @@ enum ClusterMeasure {
     RATE("highest rate", RaceLine.RATE_UNIT),
     CPU("CPU of the brokers", "s of CPU per GB"),
     CPU_WITH_COMPILERS("CPU of the brokers, with their compilers", "s of CPU per GB"),
+    CPU_PER_RECORD("CPU of the brokers", "µs of CPU per record"),
     MEDIAN("producer to consumer, median", "ms"),
     P99("producer to consumer, p99", "ms"),
     P999("producer to consumer, p99.9", "ms"),

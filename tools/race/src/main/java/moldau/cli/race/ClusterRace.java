@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import moldau.base.fault.Malformed;
@@ -16,7 +17,7 @@ import moldau.client.Unreachable;
 import moldau.wire.batch.Codec;
 
 /// Measures clusters under what production runs: three replicas, `acks=all`, idempotent producers, and a consumer that
-/// reads along. The last cluster is the reference, and fixed rates are parts of its highest rate.
+/// reads along. The last cluster is the reference, and latencies are compared at a rate at which it does not queue.
 final class ClusterRace {
     /// The first minute after a restart is so many runs of the default length.
     private static final int COLD_RUNS = 6;
@@ -40,6 +41,8 @@ final class ClusterRace {
     private final List<LoadedCluster> clusters = new ArrayList<>();
     /// The reference's highest rate in MB/s, by whether the brokers flush.
     private final Map<Boolean, Double> highestRates = new HashMap<>();
+    /// The same for its [UnqueuedRate].
+    private final Map<Boolean, Double> unqueuedRates = new HashMap<>();
 
     private ClusterRace(List<Opener> contenders, Race.Size size, ClusterOptions options, RaceResults results) {
         this.contenders = contenders;
@@ -101,6 +104,7 @@ final class ClusterRace {
             case LZ4 -> saturate("JSON in batches of lz4", Traffic.json(Codec.LZ4), false);
             case ZSTD -> saturate("JSON in batches of zstd", Traffic.json(Codec.ZSTD), false);
             case BACKLOG -> backlog();
+            case QUIET -> quiet();
             case CONNECTIONS -> saturate("1,000 connections and partitions, batches of 1 KB", Traffic.CROWD, false);
             case COLD -> cold();
         }
@@ -114,6 +118,18 @@ final class ClusterRace {
             highestRates.put(flushes, RaceLine.median(rate.theirs().isEmpty() ? rate.ours() : rate.theirs()));
         }
         return highestRates.get(flushes);
+    }
+
+    private double unqueuedRate(boolean flushes) throws IOException, InterruptedException {
+        if (!unqueuedRates.containsKey(flushes)) {
+            double highest = highestRate(flushes);
+            long nanos = options.seconds() * 1_000_000_000L;
+            try (var load = new TopicLoad(clusters.getLast(), Traffic.KILOBYTES, flushes)) {
+                unqueuedRates.put(flushes, UnqueuedRate.find(highest,
+                        rate -> load.run(rate * 1e6, nanos).delivered().toConsumer().percentileMs(500)));
+            }
+        }
+        return unqueuedRates.get(flushes);
     }
 
     private static String kilobytes(boolean flushes) {
@@ -131,10 +147,24 @@ final class ClusterRace {
     }
 
     private void latencies(boolean flushes) throws IOException, InterruptedException {
-        for (double rate : List.of(highestRate(flushes) / 4, highestRate(flushes) / 2)) {
-            measure(kilobytes(flushes) + ", " + at(rate), cluster -> new TopicLoad(cluster, Traffic.KILOBYTES, flushes),
-                    (load, nanos) -> ClusterRun.ofFixedRate(load.run(rate * 1e6, nanos)));
+        double rate = unqueuedRate(flushes);
+        measure(kilobytes(flushes) + ", " + at(rate), cluster -> new TopicLoad(cluster, Traffic.KILOBYTES, flushes),
+                (load, nanos) -> ClusterRun.ofFixedRate(load.run(rate * 1e6, nanos)));
+    }
+
+    private void quiet() throws IOException, InterruptedException {
+        if (!options.startsClusters()) {
+            results.leaveOut(ClusterLoad.QUIET.id, "it measures only the brokers' CPU");
+            return;
         }
+        String name = QuietLoad.RECORDS_PER_SECOND + " records a second on 3 partitions";
+        RaceLine alone = measure(name, cluster -> new QuietLoad(cluster, 0), QuietLoad::run).getFirst();
+        RaceLine beside = measure(
+                name + String.format(Locale.ROOT, ", beside %,d quiet ones", QuietLoad.QUIET_PARTITIONS),
+                cluster -> new QuietLoad(cluster, QuietLoad.QUIET_PARTITIONS), QuietLoad::run).getFirst();
+        // Without a ratio, a side has used less CPU than the meter can tell.
+        if (Double.isNaN(alone.ratio())) return;
+        results.add(beside.dividedBy(alone, beside.name() + ", divided by that without them"));
     }
 
     private void backlog() throws IOException, InterruptedException {
@@ -142,7 +172,7 @@ final class ClusterRace {
             results.leaveOut(ClusterLoad.BACKLOG.id, "give --backlog a size that the brokers' page caches cannot hold");
             return;
         }
-        double rate = highestRate(false) / 4;
+        double rate = unqueuedRate(false);
         measure("a backlog of " + options.backlogBytes() / 1_000_000 + " MB beside producers " + at(rate),
                 cluster -> new BacklogLoad(cluster, options.backlogBytes()),
                 (load, nanos) -> load.run(rate * 1e6, nanos));
@@ -155,7 +185,7 @@ final class ClusterRace {
         }
         int seconds = COLD_RUNS * options.seconds();
         // The run must fit into one topic, because the compilers would work unmeasured while that is replaced.
-        double rate = Math.min(highestRate(false) / 4, 0.9 * TopicLoad.TOPIC_BYTES_MAX / 1e6 / seconds);
+        double rate = Math.min(unqueuedRate(false), 0.9 * TopicLoad.TOPIC_BYTES_MAX / 1e6 / seconds);
         List<Side> sides = clusters.stream().map(each -> side(each.name(), each, (cluster, nanos) -> {
             try (var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {
                 load.restartBrokers();

@@ -15,6 +15,11 @@ record ClusterRun(ClusterUsage usage, Map<ClusterMeasure, Double> figures) {
         return new ClusterRun(usage).withLatencies().withCpu(0);
     }
 
+    static ClusterRun ofSingleRecords(ClusterUsage usage) {
+        return new ClusterRun(usage)
+                .with(ClusterMeasure.CPU_PER_RECORD, usage.brokerNanos() / 1e3 / usage.delivered().records());
+    }
+
     static ClusterRun ofColdBrokers(ClusterUsage usage) {
         return new ClusterRun(usage).withLatencies().with(ClusterMeasure.CPU_WITH_COMPILERS,
                 (double) (usage.brokerNanos() + usage.compilerNanos()) / usage.delivered().bytes());

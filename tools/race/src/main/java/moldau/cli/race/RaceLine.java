@@ -33,6 +33,12 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
         return new RaceLine(section, peer, name, unit, ours, theirs, text, note);
     }
 
+    /// Returns a line that divides each side's figures by that side's median in `base`.
+    RaceLine dividedBy(RaceLine base, String name) {
+        return new RaceLine(section, peer, name, "times", ours.stream().map(each -> each / median(base.ours)).toList(),
+                theirs.stream().map(each -> each / median(base.theirs)).toList(), "");
+    }
+
     /// NaN if a side did not run, or used less than the meter can tell.
     double ratio() {
         if (theirs.isEmpty()) return Double.NaN;

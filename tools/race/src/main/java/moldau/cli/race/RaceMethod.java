@@ -65,8 +65,9 @@ final class RaceMethod {
                         + " s; five runs that disagree by more than 15 % are repeated once at twice the length.",
                 "The table gives the median, minimum and maximum. CPU is that of all brokers, with the kernel and"
                         + " without JIT compilation, and bytes are the records' values before compression.",
-                "Fixed rates are a quarter or half of the last cluster's highest rate, and latency counts from when a"
-                        + " batch was due.",
+                "Latency counts from when a batch was due, at a rate at which the last cluster does not queue:"
+                        + " a quarter of its highest rate, halved until its median latency is at most twice that of a"
+                        + " nearly idle run.",
                 "A topic is replaced before it exceeds about 1 GB. Creating it, its first writes and deleting it are"
                         + " not measured. The lines on a restart have no warm-up: before each run, the nodes restart"
                         + " one by one under a topic that holds records. Their rate is capped by the topic's size.");

@@ -13,6 +13,7 @@ public record Traffic(int partitions, int connections, int partitionsPerConnecti
     /// Four producers on three brokers, which fill batches of 16 KB as Kafka's producer does by default.
     public static final Traffic KILOBYTES = new Traffic(100, 12, 100, 32, 15, Codec.NONE);
     public static final Traffic CROWD = new Traffic(1000, 1000, 10, 1, 1, Codec.NONE);
+    public static final Traffic SINGLE_RECORDS = new Traffic(3, 3, 3, 1, 1, Codec.NONE);
 
     /// A producer's limit of 16 KB applies to the compressed batch, so more records fit.
     public static Traffic json(Codec codec) {
