@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.audit.FirstUses;
@@ -24,6 +25,7 @@ import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.ShareAcknowledgeRequest;
 import moldau.wire.message.ShareAcknowledgeResponse;
 import moldau.wire.message.ShareFetchRequest;
@@ -105,7 +107,7 @@ final class ShareFetches {
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
         // Asked before anything is locked: records that a quota holds back stay free for other members.
         int allowed = Math.min(bytesMax, request.readBytesMax());
-        if (body.maxRecords() > 0 && body.maxBytes() > 0 && allowed > 0) {
+        if (body.maxRecords() > 0 && body.maxBytes() > 0 && allowed > 0 && step.rotation() != null) {
             var wish = new ShareReading.Wish(
                     new Acquisition.Demand(member.id(), body.maxRecords(), body.shareAcquireMode() == RECORD_LIMIT,
                             body.batchSize()),
@@ -119,16 +121,12 @@ final class ShareFetches {
     private void read(
             Request request, Responder responder, ShareSessions.Member member, ShareReading.Wish wish,
             ShareSessions.Step step, boolean tellsAll, ShareFetchAnswer answer, Task done) {
-        var rows = new ArrayList<ShareReading.Row>();
-        for (SharePartitionKey key : step.fetched()) {
-            Objection denial = denial(request, key);
-            if (denial == null) rows.add(new ShareReading.Row(key, step.added().contains(key)));
-            else answer.refused(key, denial);
-            if (uses.isOn() && denial == null && image(request).topic(key.topicId()) instanceof TopicImage topic) {
-                uses.reads(request, topic.name(), image(request));
-            }
+        // A member learns with its next fetch that it has lost a permission, even for a quiet partition.
+        if (request.readable() != null) {
+            for (Uuid each : step.rotation().topics()) if (denial(request, each) != null) step.rotation().markAllDue();
         }
-        var reading = new ShareReading(wish, rows, request, shards, index -> loops[index], () -> {
+        Predicate<SharePartitionKey> mayRead = key -> admit(request, key, answer);
+        var reading = new ShareReading(wish, step, mayRead, request, shards, index -> loops[index], rows -> {
             answer.asOf(image(request));
             sessions.hadTurn(member, ShareReading.hadTheirTurns(rows));
             for (ShareReading.Row row : rows) {
@@ -140,6 +138,17 @@ final class ShareFetches {
         answer.readBy(reading);
         responder.whenGone(reading::abandon);
         reading.start();
+    }
+
+    /// @return false if the client may not read the partition, which the response then says
+    private boolean admit(Request request, SharePartitionKey key, ShareFetchAnswer answer) {
+        Objection denial = denial(request, key.topicId());
+        if (denial != null) {
+            answer.refused(key, denial);
+        } else if (uses.isOn() && image(request).topic(key.topicId()) instanceof TopicImage topic) {
+            uses.reads(request, topic.name(), image(request));
+        }
+        return denial == null;
     }
 
     void acknowledge(Request request, Responder responder) {
@@ -180,7 +189,7 @@ final class ShareFetches {
         if (!step.released().isEmpty()) request.client().whenClosed(member, null);
         for (ShareAcknowledgements each : acks) {
             var slot = gather.slot();
-            Objection denial = denial(request, each.key());
+            Objection denial = denial(request, each.key().topicId());
             if (denial != null) slot.put(denial);
             else if (each.objection() != null) slot.put(each.objection());
             else at(request, each.key(), partitions -> partitions.acknowledge(
@@ -221,11 +230,11 @@ final class ShareFetches {
                 : null;
     }
 
-    /// Null if the client may read the partition. A topic that this loop does not know is refused here, because the
+    /// Null if the client may read the topic. A topic that this loop does not know is refused here, because the
     /// partition's loop may know it already or still, and would serve it without a check.
-    private Objection denial(Request request, SharePartitionKey key) {
+    private Objection denial(Request request, Uuid topicId) {
         if (request.readable() == null) return null;
-        TopicImage topic = image(request).topic(key.topicId());
+        TopicImage topic = image(request).topic(topicId);
         if (topic == null) return new Objection(Errors.UNKNOWN_TOPIC_ID, null);
         return request.readable().mayRead(image(request), topic.name()) ? null : FORBIDDEN;
     }

@@ -2,8 +2,10 @@ package moldau.broker.share;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Clock;
@@ -69,6 +71,8 @@ final class HostedShare implements Requester {
     private final Excerpts excerpts;
     /// Fetches that found nothing; each is woken once.
     private final Set<Task> sleepers = new LinkedHashSet<>();
+    /// The sessions that skip this partition until its log grows, by member.
+    private final Map<String, ShareRotation> quietIn = new LinkedHashMap<>();
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
     /// Members that get nothing until a write is confirmed: the next one, and the one that is under way.
     private Set<String> newcomers = new HashSet<>();
@@ -254,6 +258,7 @@ final class HostedShare implements Requester {
         ShareGroupConfigs.Terms terms = terms();
         var acquisition = new Acquisition(
                 machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
+        assert quietIn.isEmpty() || partition.hasNewsPending() : "I101: a share session skips records of " + key;
         var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
         var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
         Delivery delivery = reader.read(bytesMax, isFirst);
@@ -284,6 +289,7 @@ final class HostedShare implements Requester {
     }
 
     void release(String member) {
+        if (quietIn.remove(member) instanceof ShareRotation rotation) rotation.wake(key);
         if (machine == null) return;
         machine.releaseAll(member, terms().rules(), shard.clock().nowMs());
         changed();
@@ -299,9 +305,26 @@ final class HostedShare implements Requester {
         sleepers.remove(sleeper);
     }
 
+    /// Lets the member's next fetches skip this partition, if only an append can give them anything.
+    void markQuietIfDrained(String member, ShareRotation rotation) {
+        if (!isDrained() || !rotation.markQuiet(key)) return;
+        quietIn.put(member, rotation);
+        usedMs = shard.clock().nowMs();
+    }
+
+    private boolean isDrained() {
+        return machine != null && !isEnded && machine.start() >= partition.log().endOffset();
+    }
+
+    private void wakeSessions() {
+        for (ShareRotation each : quietIn.values()) each.wake(key);
+        quietIn.clear();
+    }
+
     /// The log or the settings have changed.
     void news() {
         if (isEnded) return;
+        if (!quietIn.isEmpty() && !isDrained()) wakeSessions();
         if (partition.leaderEpoch() != leaderEpoch) {
             end(partition.isGone() ? partition.goneError() : Errors.NOT_LEADER_OR_FOLLOWER);
         } else if (!sleepers.isEmpty() && hasWork()) {
@@ -429,6 +452,7 @@ final class HostedShare implements Requester {
         means.forget().accept(key);
         for (Consumer<Objection> each : unwritten) each.accept(new Objection(error, null));
         unwritten.clear();
+        wakeSessions();
         wake();
     }
 

@@ -2,8 +2,12 @@ package moldau.broker.share;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.MemoryShare;
@@ -43,10 +47,18 @@ public final class ShareReading {
     private final Loop home;
     private final Clock clock;
     private final MemoryShare memory;
-    private final Task done;
+    private final ShareSessions.Step step;
+    private final Predicate<SharePartitionKey> mayRead;
+    private final Shards shards;
+    private final IntFunction<ShareLoop> loops;
+    private final Consumer<List<Row>> done;
+    /// The partitions that have a row, or were refused one.
+    private final Set<SharePartitionKey> seen = new HashSet<>();
     private final List<Row> rows = new ArrayList<>();
     private final List<Visit> visits = new ArrayList<>(1);
     private final Task sleeper = this::woken;
+    /// New rows may join the visits from this index on.
+    private int firstOpenVisit;
     private long recordsLeft;
     private int bytesLeft;
     private long bytesAhead;
@@ -99,7 +111,7 @@ public final class ShareReading {
         private boolean gotTheRest;
 
         /// @param isNew to the member's session
-        public Row(SharePartitionKey key, boolean isNew) {
+        private Row(SharePartitionKey key, boolean isNew) {
             this.key = key;
             this.isNew = isNew;
         }
@@ -136,10 +148,16 @@ public final class ShareReading {
 
     private record Visit(Loop loop, SharePartitions partitions, List<Row> rows) {}
 
+    /// @param mayRead is asked once for each partition before it is read, on the requester's loop
     /// @param loops of the loop with that index
     /// @param done runs on the requester's loop when the rows say what there is to say
     public ShareReading(
-            Wish wish, List<Row> rows, Requester requester, Shards shards, IntFunction<ShareLoop> loops, Task done) {
+            Wish wish, ShareSessions.Step step, Predicate<SharePartitionKey> mayRead, Requester requester,
+            Shards shards, IntFunction<ShareLoop> loops, Consumer<List<Row>> done) {
+        this.step = step;
+        this.mayRead = mayRead;
+        this.shards = shards;
+        this.loops = loops;
         this.wish = wish;
         this.requester = requester;
         this.home = requester.loop();
@@ -147,8 +165,13 @@ public final class ShareReading {
         this.memory = home.memoryShares().responses();
         this.done = done;
         this.recordsLeft = wish.demand().recordsMax();
-        int firstOpenVisit = 0;
-        for (Row row : rows) {
+        addRows(step.fetched());
+    }
+
+    private void addRows(List<SharePartitionKey> keys) {
+        for (SharePartitionKey key : keys) {
+            if (!seen.add(key) || !mayRead.test(key)) continue;
+            var row = new Row(key, step.added().contains(key));
             Loop loop = shards.of(row.key.topicId(), row.key.partition()).loop();
             Visit visit = visits.stream().skip(firstOpenVisit).filter(it -> it.loop == loop).findFirst().orElse(null);
             if (visit == null) {
@@ -156,8 +179,8 @@ public final class ShareReading {
                 visits.add(visit);
             }
             visit.rows.add(row);
-            this.rows.add(row);
-            if (this.rows.size() <= FRONT_ROWS) firstOpenVisit = visits.size() - 1;
+            rows.add(row);
+            if (rows.size() <= FRONT_ROWS) firstOpenVisit = visits.size() - 1;
         }
     }
 
@@ -176,6 +199,7 @@ public final class ShareReading {
     }
 
     private void round() {
+        addRows(step.rotation().listen(sleeper, clock.nowMs()));
         enter(State.READING);
         wantsMore = false;
         lacksMemory = false;
@@ -228,6 +252,7 @@ public final class ShareReading {
             take(row);
         }
         if (recordsLeft == wish.demand().recordsMax()) row.share.sleep(sleeper);
+        row.share.markQuietIfDrained(wish.demand().member(), step.rotation());
     }
 
     /// Memory is asked for before anything is locked, so that records which do not fit stay free for other members.
@@ -257,7 +282,8 @@ public final class ShareReading {
         boolean wasWoken = state == State.READING_WOKEN;
         enter(State.WAITING);
         boolean isTimeUp = ending == Ending.AFTER_DEADLINE;
-        boolean hasAnswer = rows.isEmpty() || recordsLeft < wish.demand().recordsMax()
+        boolean hasNothingToRead = rows.isEmpty() && step.rotation().size() <= seen.size();
+        boolean hasAnswer = hasNothingToRead || recordsLeft < wish.demand().recordsMax()
                 || rows.stream().anyMatch(row -> row.objection != null);
         if (hasAnswer || ending == Ending.ABANDONED || isTimeUp && took) finish();
         else if (wasWoken || wantsMore || isTimeUp) home.insist(requester.task(this::news));
@@ -302,6 +328,7 @@ public final class ShareReading {
 
     private void finish() {
         enter(State.FINISHED);
+        step.rotation().stopListening(sleeper);
         if (timer != null) timer.cancel();
         boolean releases = ending == Ending.ABANDONED;
         for (Visit visit : visits) {
@@ -314,6 +341,6 @@ public final class ShareReading {
             });
         }
         if (releases) releaseMemory();
-        else done.run();
+        else done.accept(rows);
     }
 }

@@ -1,6 +1,5 @@
 package moldau.broker.share;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -46,8 +45,7 @@ public final class ShareSessions {
 
     private static final class Session {
         final Object connection;
-        /// In the order of their turns.
-        final LinkedHashSet<SharePartitionKey> fetched = new LinkedHashSet<>();
+        final ShareRotation fetched = new ShareRotation();
         /// Also those it has forgotten: it may still hold records of them.
         final Set<SharePartitionKey> touched = new LinkedHashSet<>();
         int nextEpoch = 1;
@@ -59,14 +57,15 @@ public final class ShareSessions {
 
     /// Where a request stands with its session.
     ///
-    /// @param fetched what it is to read, in an order that gives each partition its turn to be first
+    /// @param fetched what it reads at once, in an order that gives each partition its turn to be first
     /// @param added those of them that the session did not have
     /// @param released where the member is to lose what it holds, since the session has ended
+    /// @param rotation all partitions of the session, also the quiet ones; null if the request is to read nothing
     public record Step(
             short error, List<SharePartitionKey> fetched, Set<SharePartitionKey> added,
-                    Set<SharePartitionKey> released) {
+            Set<SharePartitionKey> released, ShareRotation rotation) {
         static Step of(short error) {
-            return new Step(error, List.of(), Set.of(), Set.of());
+            return new Step(error, List.of(), Set.of(), Set.of(), null);
         }
     }
 
@@ -89,7 +88,10 @@ public final class ShareSessions {
             short error = charge(before == null ? Set.of() : before.touched, named);
             if (error != Errors.NONE) return Step.of(error);
             var fresh = new Session(connection);
-            if (before != null) fresh.touched.addAll(before.touched);
+            if (before != null) {
+                fresh.touched.addAll(before.touched);
+                before.fetched.close();
+            }
             sessions.put(member, fresh);
         } else {
             Step step = acknowledge(member, epoch);
@@ -104,13 +106,13 @@ public final class ShareSessions {
             if (session.fetched.add(each)) added.add(each);
         }
         forgotten.forEach(session.fetched::remove);
-        var fetched = new ArrayList<>(session.fetched);
+        List<SharePartitionKey> fetched = session.fetched.due();
         if (epoch == OPENS && !fetched.isEmpty()) {
             // A worker that lives for one fetch must not always begin with the same partition.
             Collections.rotate(fetched, random.below(fetched.size()));
-            fetched.forEach(session.fetched::addLast);
+            session.fetched.moveToBack(fetched);
         }
-        return new Step(Errors.NONE, fetched, added, Set.of());
+        return new Step(Errors.NONE, fetched, added, Set.of(), session.fetched);
     }
 
     /// Charges all partitions that are new to a session, or none.
@@ -129,15 +131,14 @@ public final class ShareSessions {
     /// @param served see [ShareReading#hadTheirTurns]
     public synchronized void hadTurn(Member member, Collection<SharePartitionKey> served) {
         Session session = sessions.get(member);
-        if (session == null) return;
-        for (SharePartitionKey each : served) if (session.fetched.contains(each)) session.fetched.addLast(each);
+        if (session != null) session.fetched.moveToBack(served);
     }
 
     public synchronized Step acknowledge(Member member, int epoch) {
         if (epoch == OPENS) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
         Session session = sessions.get(member);
         if (session == null) return Step.of(Errors.SHARE_SESSION_NOT_FOUND);
-        if (epoch == CLOSES) return new Step(Errors.NONE, List.of(), Set.of(), end(member));
+        if (epoch == CLOSES) return new Step(Errors.NONE, List.of(), Set.of(), end(member), null);
         if (epoch != session.nextEpoch) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
         session.nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         return Step.of(Errors.NONE);
@@ -153,6 +154,7 @@ public final class ShareSessions {
 
     /// @return where the member may hold records
     private Set<SharePartitionKey> end(Member member) {
+        sessions.get(member).fetched.close();
         Set<SharePartitionKey> touched = sessions.remove(member).touched;
         memory.release((long) touched.size() * PARTITION_BYTES);
         return touched;
