@@ -261,9 +261,9 @@ public final class LogUpkeep implements Component {
     private void note(Logs.Checkpoint kind, OffsetOf offset) {
         var byDirectory = new TreeMap<LogDir, Map<TopicPartition, Long>>();
         // Where nothing is left there is something to note, too.
-        for (LogDir each : notes.places()) byDirectory.put(each, new TreeMap<>());
+        for (LogDir each : notes.places()) byDirectory.put(each, new LinkedHashMap<>());
         for (Partition partition : shard.partitions()) {
-            var of = byDirectory.computeIfAbsent(partition.directory(), _ -> new TreeMap<>());
+            var of = byDirectory.computeIfAbsent(partition.directory(), _ -> new LinkedHashMap<>());
             long value = offset.of(partition);
             if (value >= 0) of.put(partition.name(), value);
             // After a crash, a twin can be opened in place of its log.
