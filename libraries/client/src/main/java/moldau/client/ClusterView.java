@@ -53,7 +53,7 @@ public final class ClusterView {
                 nodes(heard.offlineReplicas(), nodes));
     }
 
-    /// One that is away is a node without an address.
+    /// Looks up brokers by id. A broker that is missing from the metadata becomes a node without an address.
     private static Node[] nodes(List<Integer> ids, Map<Integer, Node> known) {
         Node[] nodes = new Node[ids.size()];
         for (int i = 0; i < nodes.length; i++) {

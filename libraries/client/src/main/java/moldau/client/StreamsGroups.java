@@ -79,8 +79,9 @@ public final class StreamsGroups {
         return topics;
     }
 
-    /// Says goodbye in a member's name, which is the one way out of such a group. Whatever is answered, the member is
-    /// not in a streams group of that name afterwards, or may not be taken out by the caller.
+    /// Removes a member by sending a leaving heartbeat on its behalf, which is the only way out of a streams group. The
+    /// response is ignored: afterwards the member is either not in a streams group of that name, or the caller is not
+    /// authorized to remove it.
     void remove(String group, String memberId) {
         groups.ask(group, StreamsGroupHeartbeatRequest.DEFAULT.withGroupId(group).withMemberId(memberId)
                 .withMemberEpoch(LEAVES), Short.MAX_VALUE, StreamsGroupHeartbeatResponse.class);

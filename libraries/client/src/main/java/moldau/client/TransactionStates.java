@@ -28,7 +28,7 @@ public final class TransactionStates {
     /// Stands for the partition's leader in [#producers].
     public static final int LEADER = -1;
     private static final byte TRANSACTION = 1;
-    /// Until the next producer of the id says another.
+    /// The transaction timeout that [#terminate] sets. It applies until the id's next producer sets its own.
     private static final int NEXT_TIMEOUT_MS = 30_000;
 
     private final Links links;
@@ -106,7 +106,8 @@ public final class TransactionStates {
         var answer = untilReady(() -> ((DescribeProducersResponse) links.await(
                         links.ask(links.broker(broker == LEADER ? leader(partition) : broker), request)))
                         .topics().getFirst().partitions().getFirst(),
-                // A broker that was chosen and has no copy will not get one by waiting.
+                // The request is not retried if the caller chose the broker, because a broker without a replica will
+                // not get one by waiting.
                 each -> broker == LEADER ? each.errorCode() : Errors.NONE);
         Refused.check(answer.errorCode(), partition.toString(), answer.errorMessage());
         return answer.activeProducers();
@@ -139,7 +140,7 @@ public final class TransactionStates {
         return answer;
     }
 
-    /// Asks again while the error of the answer says that this will help.
+    /// Repeats the request while its response has a retriable error, until the timeout.
     private <A> A untilReady(Supplier<A> question, ToIntFunction<A> error) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {

@@ -1,13 +1,14 @@
 package moldau.proxy;
 
-/// How large a request may be, and what it is charged. A request is charged for what has arrived, not for what it
-/// announces, so that a slow sender holds little.
+/// The size limits of a request, and what it is charged to the memory budget. Only bytes that have arrived are charged,
+/// not the announced length, so that a slow sender holds little memory.
 final class BodyLimits {
     static final int BODY_BYTES_MAX = 8 << 20;
     static final int RECORDS_MAX = 50_000;
-    /// A byte is held in the body, in its record and in the producer's batch, and an array is copied when it grows.
+    /// The memory per byte of a body: it is held in the body, its record and the producer's batch, and once more while
+    /// an array grows.
     static final int COPIES = 4;
-    /// The objects of one record or header, and its part of the response.
+    /// The memory charged for the objects of one record or header, and for its part of the response.
     static final int BYTES_PER_RECORD = 256;
 
     private BodyLimits() {}

@@ -31,7 +31,7 @@ final class CompactJson {
         return out.toByteArray();
     }
 
-    /// Whether nothing in it could be spelled another way. Most values are so, and need not be parsed again.
+    /// Returns whether the value is certainly in its canonical form. Most values are, and need not be parsed again.
     private static boolean isCompact(JsonSlice value) {
         byte[] json = value.body();
         for (int i = value.from(); i < value.to(); i++) {
@@ -48,7 +48,7 @@ final class CompactJson {
         return true;
     }
 
-    /// As Java prints a double, unless that would be another number.
+    /// Formats a decimal as Java prints a double, but keeps the original text if that would lose precision.
     private static String fraction(String text) {
         try {
             String printed = Double.toString(Double.parseDouble(text));

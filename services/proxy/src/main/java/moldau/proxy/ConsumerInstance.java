@@ -34,7 +34,7 @@ final class ConsumerInstance {
 
     final ReentrantLock lock = new ReentrantLock(true);
     final ProxyDialect dialect;
-    /// Brokers authorize the consumer's connections for this address.
+    /// The HTTP client's IP address, which brokers use to check the consumer's ACLs.
     final String address;
     volatile long usedNanos = System.nanoTime();
     /// Whether the group assigns the partitions.
@@ -58,7 +58,7 @@ final class ConsumerInstance {
     private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
     private boolean isClosed;
 
-    /// @param usual the dialect, unless the request has a setting that only one dialect knows
+    /// @param usual the default dialect, which applies unless the request has a setting that only one dialect knows
     ConsumerInstance(ProxyCall call, Members given, ProxyDialect usual, ReaderSlots slots) {
         group = call.http().part("group");
         address = call.address();
@@ -153,7 +153,8 @@ final class ConsumerInstance {
         return isClosed;
     }
 
-    /// Whether its event loop has ended. Its owner has to create it again, and then reads from the last commit.
+    /// Returns whether the consumer's event loop has died. The client must then create a new instance, which resumes
+    /// from the last commit.
     boolean hasFailed() {
         return reader.hasFailed();
     }
@@ -179,7 +180,8 @@ final class ConsumerInstance {
             if (!page.isEmpty()) call.checkCallerWaits();
             page.send(call.http(), format.mediaType(), "", "");
             isSent = true;
-            // A position counts without records too. Otherwise the next instance would begin at a later end.
+            // Positions are committed even after an empty response. Otherwise the next instance would reset to a later
+            // end offset and skip records.
             hasUncommitted |= !page.isEmpty() || !consumer().positions().equals(committed);
         } finally {
             if (!isSent) firsts.forEach(this::goBack);
@@ -229,8 +231,10 @@ final class ConsumerInstance {
         hasUncommitted = false;
     }
 
-    /// @param isAsked whether the owner asked for it. Otherwise the owner may have died with the last response, so
-    ///     nothing is committed.
+    /// Closes the consumer.
+    ///
+    /// @param isAsked whether the client requested the close. If not, it may have died before processing the last
+    ///     response, so nothing is committed.
     void close(boolean isAsked) {
         if (isClosed) return;
         isClosed = true;

@@ -25,7 +25,7 @@ import moldau.registry.json.PlainJson;
 final class ConsumerRoutes implements AutoCloseable {
     private static final String INSTANCE = "/consumers/{group}/instances/{name}";
     private static final long IDLE_NANOS = Duration.ofMinutes(5).toNanos();
-    /// An instance that is not asked for so long keeps no fetched records.
+    /// An instance that gets no request for this long drops its prefetched records.
     private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int NAME_LENGTH_MAX = 255;
     private static final int ITEMS_MAX = 10_000;
@@ -41,7 +41,7 @@ final class ConsumerRoutes implements AutoCloseable {
     private final ProxyDialect dialect;
     private final String advertised;
 
-    /// @param advertised the address at which callers reach this very node; empty to go by each request
+    /// @param advertised the URL at which clients reach this node; empty to derive it from each request
     ConsumerRoutes(ReaderSlots slots, ProxyDialect dialect, String advertised) {
         this.advertised = advertised;
         this.slots = slots;
@@ -192,7 +192,7 @@ final class ConsumerRoutes implements AutoCloseable {
                 .map(each -> json(each, "committed", offsets.get(each).offset())).toList());
     }
 
-    /// The client would retry a commit for an unknown partition until its time is over.
+    /// Rejects unknown partitions at once, because the consumer would retry their commit until it times out.
     private static void checkExist(ProxyCall call, ConsumerInstance instance, Set<TopicPartition> partitions) {
         Set<TopicPartition> assigned = instance.isSubscribed ? instance.consumer().assignment() : Set.of();
         var counts = new HashMap<String, Integer>();
@@ -228,7 +228,7 @@ final class ConsumerRoutes implements AutoCloseable {
         checkAssigned(instance, offsets.keySet());
         checkAssigned(instance, times.keySet());
         if (!times.isEmpty()) {
-            // The ends come first, so that a record written between the two lookups is not skipped.
+            // The end offsets are looked up first, so that a record written between the two lookups is not skipped.
             Map<TopicPartition, Long> ends = instance.consumer().endOffsets(times.keySet());
             instance.consumer().admin().offsets(times).forEach((each, found) ->
                     offsets.put(each, found.offset() < 0 ? ends.get(each) : found.offset()));

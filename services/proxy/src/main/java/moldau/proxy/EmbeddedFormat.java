@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.registry.format.SchemaType;
 
-/// How keys and values stand inside the JSON of a request or response.
+/// How keys and values are encoded inside the JSON of a request or response.
 enum EmbeddedFormat {
     BINARY(null), JSON(null), TEXT(null),
     AVRO(SchemaType.AVRO), JSONSCHEMA(SchemaType.JSON), PROTOBUF(SchemaType.PROTOBUF);

@@ -5,7 +5,7 @@ package moldau.proxy;
 final class JsonBounds {
     private JsonBounds() {}
 
-    /// The next name, value or closing bracket, from a position between two of those inside an array or an object.
+    /// Skips separators and white space, and returns the position of the next name, value or closing bracket.
     static int next(byte[] json, int from) {
         int at = from;
         while (json[at] == ',' || json[at] == ':' || isSpace(json[at])) at++;
@@ -51,8 +51,8 @@ final class JsonBounds {
         return at + 1;
     }
 
-    /// From a position inside a string, the next quotation mark, backslash or character of four bytes. Text without
-    /// those has only one spelling that a generator would give it.
+    /// Returns the position of the next quotation mark, backslash or four-byte character in a string. The text before
+    /// it needs no unescaping, and a JSON generator would write it unchanged.
     static int endOfPlainText(byte[] json, int from) {
         int at = from;
         while (json[at] != '"' && json[at] != '\\' && (json[at] & 0xf0) != 0xf0) at++;

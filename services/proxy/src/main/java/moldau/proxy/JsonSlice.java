@@ -73,7 +73,7 @@ record JsonSlice(byte[] body, int from, int to) {
             throw new ProxyError(ProxyError.INVALID, name + " must be a time since 1970, such as 2026-03-01T12:00:00Z");
         }
 
-        /// Refuses all other fields. A misspelled one, or one of another product, would change nothing without a word.
+        /// Rejects all fields but these, so that a misspelled or unsupported field is not silently ignored.
         Members only(String... known) {
             for (String each : all.keySet()) {
                 if (Arrays.asList(known).contains(each)) continue;
@@ -200,7 +200,7 @@ record JsonSlice(byte[] body, int from, int to) {
         return new Members(all);
     }
 
-    /// Of an object; empty if it has no fields.
+    /// Returns the name of this object's first field, or an empty string if it has none.
     String firstName() {
         JsonSlice name = after(from + 1);
         return name == null ? "" : name.string();

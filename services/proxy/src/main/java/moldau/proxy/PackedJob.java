@@ -14,17 +14,17 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.TooLargeToUnpack;
 
-/// A record of a queue that is still in its batch. One fetch can hold hundreds of times its size once it is
-/// decompressed, and a job that is given back for lack of memory would use up one of its deliveries.
+/// A share group's record (a job) that is still compressed in its batch. Records are decompressed one at a time,
+/// because a fetch can expand hundreds of times, and releasing a record for lack of memory uses up a delivery attempt.
 ///
-/// @param batch shared by all jobs of that batch, and emptied when they have been sent
+/// @param batch shared by all records of the batch, and cleared when they have been sent
 record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long offset, long timestampMs,
         int deliveries) {
-    /// Makes the jobs of one member, and pays for the responses in which their batches lie.
+    /// Creates the [PackedJob]s of one share consumer, and charges its fetch responses to the memory budget.
     static final class Packer implements DeliveryShape<PackedJob>, AutoCloseable {
-        /// A response without records is part of what every consumer costs.
+        /// Responses up to this size are not charged to the budget, but count as a consumer's fixed overhead.
         private static final int FREE_BYTES = 16 << 10;
-        /// An ordinary response fits into this twice.
+        /// The free memory that a fetch requires, which is twice an ordinary response.
         private static final int ROOM_BYTES = 2 << 20;
 
         private final ServiceMemory memory;
@@ -39,7 +39,8 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
             charge = memory.open(ServiceMemory.Use.WORK);
         }
 
-        /// A response that is refused has cost its jobs a delivery, so a take does not begin while memory is short.
+        /// Rejects a `take` request while memory is short, because dropping a fetch response would cost its records a
+        /// delivery attempt.
         void checkRoom() {
             long room = memory.available(ServiceMemory.Use.RECORDS);
             if (room < Math.min(ROOM_BYTES, charge.limit() / 4)) throw ServiceMemory.busy();
@@ -47,7 +48,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
 
         @Override
         public boolean admits(int responseBytes) {
-            // Its array is an eighth larger.
+            // The response's buffer is allocated an eighth larger than the response.
             long needed = responseBytes <= FREE_BYTES ? 0 : responseBytes + responseBytes / 8L;
             if (needed > charge.limit() / 2) {
                 refusal = new ProxyError(RecordTooLarge.STATUS, "the next jobs are in a batch of " + responseBytes
@@ -58,7 +59,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
             return refusal == null;
         }
 
-        /// Ends a take whose response was refused, before it asks again.
+        /// Throws if a fetch response was dropped for lack of memory, so that the request does not fetch again.
         void checkAdmitted() {
             if (refusal != null) throw refusal;
         }
@@ -79,7 +80,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
             return last = new PackedJob(partition, batches.getLast(), at.offset(), at.timestamp(), deliveries);
         }
 
-        /// The jobs have been sent. The member remembers them until they are acknowledged, but not their bytes.
+        /// Frees the batches after their records were sent to the client. Acknowledging them needs only their offsets.
         void release() {
             for (AtomicReference<Batch> each : batches) each.set(null);
             batches.clear();
@@ -93,7 +94,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
         }
     }
 
-    /// Decompresses the jobs of one take, in their order. For one thread.
+    /// Decompresses the records of one `take` request, in order. It is not thread-safe.
     static final class Unpacker implements AutoCloseable {
         private final RecordMemory memory;
         private final Records records;
@@ -104,12 +105,14 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
             records = new Records(memory.pieceBytesMax());
         }
 
-        /// Charges what is made of the job that was unpacked last.
+        /// Charges the memory for converting the most recently decompressed record.
         void need(long bytes) {
             memory.need(bytes);
         }
 
-        /// @throws RecordTooLarge if it is
+        /// Decompresses one record.
+        ///
+        /// @throws RecordTooLarge if the record can never fit into the memory budget
         Received record(PackedJob job) {
             Batch batch = job.batch.get();
             boolean isOpen = batch == current;

@@ -48,7 +48,8 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         return addresses.address(http);
     }
 
-    /// Whether the caller may use a consumer that brokers authorize for this address.
+    /// Returns whether the caller may use a consumer that was created from `address`. A different address is allowed
+    /// only if ACLs do not depend on addresses.
     boolean mayActFor(String address) {
         return address.equals(address()) || !addresses.addressesMatter();
     }
@@ -123,7 +124,7 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         return body;
     }
 
-    /// A sender must not hold its part of the budget for ever.
+    /// Fails a request whose body arrives too slowly, so that it cannot hold its part of the memory budget for ever.
     static void checkPace(long beganNanos) {
         if (System.nanoTime() - beganNanos > BODY_TIME_MAX.toNanos()) {
             throw new ProxyError(408, "the data did not arrive within a minute");
@@ -154,7 +155,8 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         http.with("Cache-Control", "no-store").send(status, type, body);
     }
 
-    /// Callers that use the proxy's own media types get one back. So do those who read by API v2 and name no type.
+    /// Chooses the response's media type. It is a `vnd.kafka` type if the request uses one, or is a read of API v2 that
+    /// does not ask for plain JSON.
     static String responseType(Call http) {
         String named = http.header("Accept") + " " + http.header("Content-Type");
         if (named.contains("vnd.kafka")) return named.contains("v1+json") ? V2.replace("v2", "v1") : V2;

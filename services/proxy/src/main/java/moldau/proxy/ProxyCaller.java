@@ -19,7 +19,7 @@ final class ProxyCaller implements Logins.Clients {
     /// The producer gives a record up after this time, so that it is not sent long after the caller saw a failure.
     static final Duration DELIVERY = Duration.ofSeconds(30);
 
-    /// Quotas for a client id can name the proxy by this one.
+    /// The client id of the proxy's clients, for which quotas can be set.
     private static final String CLIENT_ID = "rest-proxy";
     private static final long SCHEMA_TRUST_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int SUBJECTS_MAX = 100;
@@ -45,7 +45,7 @@ final class ProxyCaller implements Logins.Clients {
         return owner.user();
     }
 
-    /// Whose consumers the caller may use.
+    /// Returns the identity that owns this caller's consumer instances.
     Logins.Owner owner() {
         return owner;
     }
@@ -84,7 +84,8 @@ final class ProxyCaller implements Logins.Clients {
                 "delivery.timeout.ms", "" + DELIVERY.toMillis())));
     }
 
-    /// A consumer can outlive the ACLs under which addresses did not matter, so it always names the real address.
+    /// Returns the settings for a consumer. They always carry the caller's real address, because a host-specific ACL
+    /// may be added while the consumer lives.
     Map<String, String> consumerSettings(String address, Map<String, String> more) {
         var own = new HashMap<>(Map.of("max.poll.records", "1", "default.api.timeout.ms", "30000"));
         own.putAll(more);

@@ -11,7 +11,7 @@ public enum ProxyDialect {
         return this == CONFLUENT ? error.code() : error.status();
     }
 
-    /// For one record of a produce request. Confluent's clients retry by this code.
+    /// Returns the error code for one record of a produce request. Confluent's clients decide by it whether to retry.
     int recordCode(ProxyError error) {
         if (this == STRIMZI || error.status() == 401 || error.status() == 403) return code(error);
         return error.status() == ProxyError.UNAVAILABLE ? ProxyError.BROKER_MAY_RECOVER : ProxyError.BROKER_FAILED;

@@ -11,7 +11,8 @@ import moldau.registry.json.PlainJson;
 
 /// What happens around every request: the check of its origin, authentication, the limits, and the form of a refusal.
 final class ProxyRouter {
-    /// This is below the listener's number of threads, so that one is left to refuse.
+    /// The limit of concurrent requests. It is below the listener's thread count, so that threads are left to reject
+    /// further requests.
     private static final int REQUESTS_MAX = 768;
     private static final Pattern READS_RECORDS =
             Pattern.compile("GET .*/(records|events|messages)|GET /consumers/.*/topics/.*|POST .*/take");
@@ -90,12 +91,13 @@ final class ProxyRouter {
         }
         boolean passes = error.status() == 429 || error.status() == 500 || error.status() == 503;
         if (passes && String.valueOf(call.header("Accept")).contains(ReadRoutes.EVENT_STREAM)) {
-            // A browser asks again after a stream that has ended, but never after a status other than 200.
+            // The error is sent as an event, because a browser reconnects after a stream ends, but never after a status
+            // other than 200.
             ProxyCall.send(call, 200, ReadRoutes.EVENT_STREAM,
                     ReadRoutes.failureEvent(error, ReadRoutes.lastEventId(call)));
             return;
         }
-        // The listener drops only so much of a refused body, so the connection may not carry another request.
+        // The listener discards only a limited part of a rejected body, so the connection cannot be reused safely.
         if (call.length() > 0 || call.header("Transfer-Encoding") != null) call.with("Connection", "close");
         if (error.status() == 401) call.challenge();
         if (error.status() == 429 || error.status() == 503) call.with("Retry-After", "1");

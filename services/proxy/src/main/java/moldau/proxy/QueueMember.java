@@ -17,16 +17,17 @@ import moldau.http.RecordReader;
 import moldau.http.ServiceMemory;
 import moldau.http.ServiceMemory.Charge;
 
-/// A member of a share group, which holds the records of one take until they are acknowledged. For one thread at a
-/// time.
+/// A share consumer that holds the records of one `take` request until they are acknowledged. Only one thread may use
+/// it at a time.
 final class QueueMember {
     private static final Duration ANSWER = Duration.ofSeconds(30);
-    /// For joining the group and asking each broker once, which a take does whatever its timeout is.
+    /// The time that a `take` request may use to join the group and fetch from each broker once, even if its timeout is
+    /// shorter.
     private static final Duration JOINING = Duration.ofSeconds(10);
     private static final Duration CLOSING = Duration.ofSeconds(5);
     private static final int USUAL_LOCK_MS = 30_000;
 
-    /// A member serves only the takes that agree with it in all of this.
+    /// The properties that a `take` request must match to reuse a member.
     record Purpose(Logins.Owner owner, String address, String group, String topic, int recordsMax) {}
 
     record Place(int partition, long offset) {
@@ -41,7 +42,7 @@ final class QueueMember {
     private final PackedJob.Packer packer;
     private final ShareWorker<PackedJob> worker;
     private final Set<Place> held = new HashSet<>();
-    /// The take that waits for jobs; null at other times.
+    /// The `take` request that is waiting for records, or null.
     private ProxyCall taking;
 
     QueueMember(ProxyCall call, Purpose purpose, ReaderSlots slots, Runnable beforeWait) {
@@ -67,8 +68,8 @@ final class QueueMember {
         worker.subscribe(List.of(purpose.topic));
     }
 
-    /// The jobs can be unpacked until [#forgetContent] is called. A take whose caller has gone throws, because each
-    /// job that it got would lose one of its deliveries unseen.
+    /// Acquires records, which can be decompressed until [#forgetContent] is called. It throws if the HTTP client has
+    /// disconnected, because each acquired record would waste a delivery attempt.
     List<PackedJob> take(ProxyCall call, Duration timeout) {
         assert held.isEmpty() : held;
         packer.checkRoom();
@@ -108,7 +109,7 @@ final class QueueMember {
     /// Returns when the brokers have stored the acknowledgements.
     void acknowledge(ProxyCall call, Map<Place, AcknowledgeType> actions) {
         commit(actions);
-        // The client hands renewed records out again.
+        // The share consumer returns renewed records from its next poll, after which they can be acknowledged again.
         if (actions.containsValue(AcknowledgeType.RENEW)) {
             hold(call.http().withPresentToken(() -> worker.poll(Duration.ZERO)));
         }

@@ -25,18 +25,20 @@ import moldau.proxy.QueueMember.Purpose;
 import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.PlainJson;
 
-/// Take and acknowledge on a share group. Brokers lock records for one member, so each take borrows a member, and its
-/// receipt finds that member again. A member that a request is using belongs to that request alone.
+/// The routes that take and acknowledge a share group's records. Brokers lock records for one member, so each `take`
+/// request borrows a member, and returns a receipt by which the acknowledgement finds that member. Only one request
+/// uses a member at a time.
 final class QueueRoutes implements AutoCloseable {
     private static final int RECORDS_MAX = 500;
-    /// The group assigns partitions to an idle member too, so it must not stay for long.
+    /// How long an idle member is kept. It is short, because the group assigns partitions to idle members too.
     private static final Duration IDLE = Duration.ofSeconds(10);
 
     /// @param isIdle whether the member holds no records
     private record Parked(QueueMember member, boolean isIdle, long untilNanos) {}
 
     private final ReaderSlots slots;
-    /// By receipt, the oldest first. The receipt of an idle member was given to nobody.
+    /// The members that no request is using, by receipt and oldest first. An idle member's receipt is only a key, and
+    /// acknowledges nothing.
     private final Map<String, Parked> parked = new LinkedHashMap<>();
     /// The receipts whose members a request has borrowed.
     private final Set<String> inUse = new HashSet<>();
@@ -81,7 +83,7 @@ final class QueueRoutes implements AutoCloseable {
         }
         String receipt = HttpListener.random();
         String end = jobs.isEmpty() ? "" : ",\"receipt\":\"" + receipt + "\",\"lock_ms\":" + member.lockMs();
-        // The acknowledgement can arrive before sending the receipt returns.
+        // The member is registered first, because the client's acknowledgement can arrive before the write returns.
         park(receipt, member);
         try (out) {
             out.write((end + "}\n").getBytes(StandardCharsets.UTF_8));
@@ -92,10 +94,10 @@ final class QueueRoutes implements AutoCloseable {
         }
     }
 
-    /// Writes the response up to its receipt. Only one job at a time is in memory without its compression.
+    /// Writes the response up to its receipt, and decompresses one record at a time. It stops at a record for which no
+    /// memory is free now, because a worker might acknowledge a record sent without content along with the rest.
     ///
-    /// @return how many jobs it has. It ends before one whose memory others hold, because a worker that got such a job
-    ///     without its content might acknowledge it with the rest.
+    /// @return how many records were written
     private static int write(ProxyCall call, List<PackedJob> jobs, EmbeddedFormat format, OutputStream out)
             throws IOException {
         out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
@@ -114,7 +116,8 @@ final class QueueRoutes implements AutoCloseable {
         return count;
     }
 
-    /// A job that can never fit comes with the reason, so that those taken with it keep their delivery.
+    /// Returns a record's JSON. A record that is too large gets an error instead of its content, because failing the
+    /// request would cost the other records a delivery attempt.
     private static byte[] json(PackedJob job, PackedJob.Unpacker unpacker, RecordJson json) {
         try {
             return json.ofJob(unpacker.record(job), job.deliveries());
@@ -128,7 +131,7 @@ final class QueueRoutes implements AutoCloseable {
         if (isClosed) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down");
     }
 
-    /// The member that has waited longest is taken, so that the partitions of all members get their turn.
+    /// Borrows the member that has been idle longest, so that the partitions of all members are read in turn.
     private synchronized QueueMember borrowIdle(Purpose purpose) {
         for (var each : parked.entrySet()) {
             Parked found = each.getValue();

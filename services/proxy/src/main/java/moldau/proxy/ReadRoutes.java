@@ -26,7 +26,7 @@ final class ReadRoutes {
     private static final Duration LOOK = Duration.ofMillis(100);
     /// A page ends after this time, however few records have matched. The caller goes on with its cursor.
     private static final long SCAN_NANOS = Duration.ofSeconds(20).toNanos();
-    /// Writing is the only way to find out that a client has gone.
+    /// The keep-alive interval of an event stream. Only a write reveals that a client has disconnected.
     private static final long BEAT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final ReaderSlots slots;
@@ -71,9 +71,7 @@ final class ReadRoutes {
         }
     }
 
-    /// What a page and a stream of events are asked for alike.
-    ///
-    /// @param partitions null for all; so are the others
+    /// The query parameters that page reads and event streams share. Each is null if the request does not give it.
     private record Query(String partitions, EmbeddedFormat format, Where where) {
         static Query of(ProxyCall call) {
             String condition = call.http().query("where", "");
@@ -114,7 +112,7 @@ final class ReadRoutes {
                 if (json != null && !page.add(json)) return;
                 reading.pass(read.record());
             } catch (ProxyError | Refusal | RecordTooLarge e) {
-                // The records before it are returned first. The next request then begins with the refusal.
+                // The records before the failing one are returned first. The next request then gets the error.
                 if (page.isEmpty()) throw e;
                 return;
             }
@@ -149,9 +147,10 @@ final class ReadRoutes {
         return id == null || id.isEmpty() ? null : id;
     }
 
-    /// By the HTML standard, a client forgets its place if the first event of a response has no id.
+    /// Encodes an error as an event. It has an id, because by the HTML standard a client loses its position if the
+    /// first event of a response has none.
     ///
-    /// @param cursor null if the client has no place yet
+    /// @param cursor null if the client has no position yet
     static byte[] failureEvent(ProxyError error, String cursor) {
         String data = PlainJson.write(PlainJson.object("error_code", error.code(), "message", error.getMessage()));
         return bytes("event: failure\ndata: " + data + (cursor == null ? "" : "\nid: " + cursor) + "\n\n");

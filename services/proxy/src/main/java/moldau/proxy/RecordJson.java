@@ -31,8 +31,8 @@ final class RecordJson {
     private final RecordDecoder decoder;
     private final LatestSchemas latest;
 
-    /// @param format null to choose the best form for each key and value, and to name it if it is not JSON
-    /// @param meter pays for what is made of a record
+    /// @param format null to choose the best format for each key and value, and to name it if it is not JSON
+    /// @param meter is charged for the memory that decoding and writing a record need
     RecordJson(ProxyCall call, EmbeddedFormat format, JsonSpelling spelling, MemoryMeter meter) {
         this.format = format;
         this.meter = meter;
@@ -46,7 +46,7 @@ final class RecordJson {
         return name == null ? null : EmbeddedFormat.named(name, ProxyError.BAD_REQUEST);
     }
 
-    /// The record as a condition should see it.
+    /// Decodes the record into the fields that a `where` filter is evaluated on.
     RecordFields searchable(Received record) {
         Decoded key = answered(decoder.key(record));
         return RecordFields.of(record, key, answered(decoder.valueBy(latest, record)), meter);
@@ -68,8 +68,8 @@ final class RecordJson {
         return write(record, deliveries, format, null);
     }
 
-    /// As [#of], but a record that cannot be written so comes in Base64, with the reason. A refusal would count as a
-    /// delivery of every job that was taken with it, and after a few the queue would give them up unseen.
+    /// Works like [#of], but falls back to Base64 with an error message. Failing the request would cost all its records
+    /// a delivery attempt, until the share group discards them unprocessed.
     byte[] ofJob(Received record, int deliveries) {
         try {
             return of(record, deliveries);
@@ -86,7 +86,7 @@ final class RecordJson {
                 super.write(bytes, from, count);
             }
         };
-        // After a failure it is not closed, because that would write more.
+        // The generator is not closed after a failure, because closing it would write more output.
         JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
         json.writeStartObject().writeStringProperty("topic", record.topic())
                 .writeNumberProperty("partition", record.partition())

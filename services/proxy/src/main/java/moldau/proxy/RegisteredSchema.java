@@ -19,7 +19,8 @@ import moldau.wire.batch.SchemaMark;
 /// @param version null if the schema was named by its id
 record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed) {
     private static final int JSON_BYTES_MAX = 1 << 20;
-    /// The JSON becomes a tree, and the library of the schema's format makes one of its own.
+    /// The memory charged for encoding, in multiples of the JSON tree's size, because the schema's library builds its
+    /// own tree too.
     private static final int TREES = 3;
 
     static RegisteredSchema ofId(RegistryClient registry, int id, String subject) {
@@ -48,7 +49,8 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
                 + type);
     }
 
-    /// The schema that [#named] will find, for a subject that depends on it. Nothing is registered.
+    /// Parses the schema that [#named] will find, without registering it, for strategies that derive the subject from
+    /// the schema.
     static ParsedSchema beforeSubject(RegistryClient registry, SchemaType type, int id, String version, String text) {
         checkNaming(type, id, version, text);
         if (id < 0 && text == null) {

@@ -7,8 +7,8 @@ import moldau.client.net.Links;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 
-/// Asks replicas where their logs end. A leader's word alone does not prove that an offset is wrong: one that was cut
-/// off may not know yet that another replica leads, and has gone further.
+/// Gets log end offsets from several replicas. The leader alone cannot prove an offset out of range, because an
+/// isolated leader may not know that a new leader has a longer log.
 final class ReplicaEnds {
     /// Followers answer a request with this replica id too.
     private static final int ANY_REPLICA = -2;

@@ -10,7 +10,7 @@ import moldau.http.Call;
 import moldau.http.ServiceMemory;
 import moldau.http.ServiceMemory.Charge;
 
-/// The records of one response, which are charged until the caller has read them.
+/// The records of one response, which are charged to the memory budget until the caller has read them.
 final class ResponsePage implements AutoCloseable {
     /// A page takes no further record once it has this size.
     static final int BYTES_MAX = 1 << 20;
@@ -24,7 +24,8 @@ final class ResponsePage implements AutoCloseable {
         charge = memory.open(ServiceMemory.Use.PAGES);
     }
 
-    /// Half of the memory for pages is kept for first records, so that callers get short pages before they get none.
+    /// Adds a record. Half of the page budget is reserved for each page's first record, so that under memory pressure
+    /// pages get shorter before requests fail.
     ///
     /// @return false if the page has to end before this record
     boolean add(byte[] json) {
@@ -44,7 +45,7 @@ final class ResponsePage implements AutoCloseable {
         return records.isEmpty();
     }
 
-    /// Of the records, each with its comma.
+    /// Returns the size of the records, including a comma for each.
     long bytes() {
         return bytes;
     }

@@ -16,9 +16,9 @@ public final class RestProxy implements AutoCloseable {
     private static final Duration SWEEP = Duration.ofSeconds(2);
     private static final int CONNECTIONS_MAX = 2_000;
 
-    /// @param clusterId gives null until the node is ready
-    /// @param createsTopics whether brokers create a topic that a producer asks for
-    /// @param advertised the URL at which callers reach this very node; empty to go by each request
+    /// @param clusterId returns null until the node is ready
+    /// @param createsTopics whether brokers create topics automatically
+    /// @param advertised the URL at which clients reach this node; empty to derive it from each request
     public record Setup(BrowserOrigins origins, ProxyDialect dialect, Supplier<String> clusterId,
             boolean createsTopics, String advertised) {}
 

@@ -90,7 +90,7 @@ final class TopicProduce {
     }
 
     private static boolean isEnvelope(JsonSlice value) {
-        // Most values are not, and their first name shows it without parsing them once more.
+        // Most values are not v2 envelopes, which their first field name shows without further parsing.
         if (!value.isObject() || !List.of(ENVELOPE_FIELDS).contains(value.firstName())) return false;
         try {
             JsonSlice records = value.members().only(ENVELOPE_FIELDS).get("records");

@@ -20,7 +20,7 @@ import moldau.wire.acl.AclOperation;
 /// Reads the committed records of a topic without a group, and keeps a cursor from which another request, on any node,
 /// can go on. A cursor holds the next offset of each partition: `0:17,1:4`.
 final class TopicReading implements AutoCloseable {
-    /// A cursor must fit into a request's headers.
+    /// The number of partitions is limited, because a cursor with all their offsets must fit into a request's headers.
     private static final int PARTITIONS_MAX = 256;
     private static final byte COMMITTED = 1;
 
@@ -42,12 +42,14 @@ final class TopicReading implements AutoCloseable {
         var known = MetadataRoutes.topic(call);
         topicId = known.topicId();
         List<TopicPartition> partitions = partitions(known.partitions().size(), wanted);
-        // Brokers refuse the fetch in any case. Asking first gives a stream the right status.
+        // Brokers enforce the ACL anyway. Checking it first lets an event stream fail with status 403 before it has
+        // begun.
         int operations = admin.describeTopics(List.of(topic)).getFirst().topicAuthorizedOperations();
         if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
             throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + topic);
         }
-        // These are asked for first, so that records that come meanwhile do not seem to be held back.
+        // The high watermarks are read before the last stable offsets, so that new records do not seem held back by a
+        // transaction.
         Map<TopicPartition, Long> written = admin.offsets(partitions, Admin.LATEST);
         ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
         heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
@@ -102,8 +104,9 @@ final class TopicReading implements AutoCloseable {
         }
     }
 
-    /// A client gives up its cursor after status 416, so it gets that only if no in-sync replica has come that far. If
-    /// those are no majority, they may be cut off together while the others have gone on, so all replicas are asked.
+    /// Returns the error for an offset beyond the leader's log. Status 416 makes a client discard its cursor, so it is
+    /// used only if no in-sync replica has reached the offset. If the ISR is not a majority, it may be isolated and
+    /// stale, so all replicas are checked.
     private ProxyError beyondTheEnd(TopicPartition partition, long offset) {
         var known = MetadataRoutes.partition(call, partition.partition());
         boolean isMajority = 2 * known.isrNodes().size() > known.replicaNodes().size();
@@ -147,8 +150,8 @@ final class TopicReading implements AutoCloseable {
         return null;
     }
 
-    /// A leader that was cut off calls a newer offset out of range, and the consumer then begins again at the start.
-    /// That is right only if the topic was deleted and created again.
+    /// Fails if the consumer was reset to before its starting offset, as happens when an isolated leader reports a
+    /// newer offset as out of range. The reset is accepted only if the topic was deleted and created again.
     private void checkNotRewound(TopicPartition partition, long offset) {
         long first = began.getOrDefault(partition.partition(), 0L);
         if (offset >= first) return;
@@ -156,7 +159,7 @@ final class TopicReading implements AutoCloseable {
         began.clear();
     }
 
-    /// Charges what is made of the record that was polled last.
+    /// Charges the memory for converting the most recently polled record.
     void need(long bytes) {
         reader.need(bytes);
     }

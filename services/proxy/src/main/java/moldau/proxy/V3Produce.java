@@ -34,10 +34,10 @@ final class V3Produce {
     /// every few records of a long body would wait for a timeout of their own.
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /// A key or a value, and what its report says of it.
+    /// A serialized key or value, with its fields for the response.
     private record Part(byte[] bytes, Map<String, Object> report) {}
 
-    /// @param schema null if the subject does not exist, and need not
+    /// @param schema null if the subject does not exist and the request needs no schema
     private record Subject(String name, RegisteredSchema schema) {}
 
     /// @param failure null if the record was passed on to be sent
@@ -48,7 +48,7 @@ final class V3Produce {
     private final RecordWrite write;
     private final List<Pending> pending = new ArrayList<>();
     private final Map<List<Object>, Subject> schemas = new HashMap<>();
-    /// What records get until `pausedUntilNanos`; null if nothing has failed.
+    /// The error with which records are rejected until `pausedUntilNanos`, or null if nothing has failed.
     private ProxyError paused;
     private long pausedUntilNanos;
 
@@ -129,7 +129,7 @@ final class V3Produce {
     }
 
     private void add(Supplier<Members> reading) {
-        // The charge covers the report, also that of a record that fails.
+        // This charges the memory for the record's entry in the response, which a failed record has too.
         call.charge().add(4 * BodyLimits.BYTES_PER_RECORD);
         try {
             if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
@@ -148,7 +148,8 @@ final class V3Produce {
             if (failure == null) throw e;
             // In this API, a record that is not understood is a bad request.
             if (failure.code() == ProxyError.INVALID) failure = failure.as(ProxyError.BAD_REQUEST);
-            // The proxy's own refusals have not waited for anything.
+            // Only failures of the brokers or the registry start a pause, because the proxy's own errors involve no
+            // timeout.
             if (!(e instanceof ProxyError || e instanceof Refusal)) pauseIfUnavailable(failure);
             pending.add(new Pending(null, null, failure));
         }

@@ -19,7 +19,7 @@ import moldau.wire.message.ExpireDelegationTokenResponse;
 import moldau.wire.message.RenewDelegationTokenRequest;
 import moldau.wire.message.RenewDelegationTokenResponse;
 
-/// The calls of [Admin] about rules of access, passwords and tokens.
+/// Implements the calls of [Admin] for ACLs, SCRAM credentials and delegation tokens.
 final class AccessCalls {
     private final moldau.client.Admin engine;
     private final Questions questions;

@@ -27,11 +27,11 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 
-/// Rules of access between programs and the protocol.
+/// Sends the ACL requests, and converts between the API's ACL classes and the protocol's messages.
 final class AclViews {
     private AclViews() {}
 
-    /// @return what each came to
+    /// Creates the ACLs, and returns the broker's result for each.
     static Map<AclBinding, CreateAclsResponse.Creation> create(Links links, Collection<AclBinding> bindings) {
         var asked = new ArrayList<AclBinding>(bindings);
         var rows = new ArrayList<CreateAclsRequest.Creation>();
@@ -54,7 +54,7 @@ final class AclViews {
         throw new Refused(answer.errorCode(), binding.toString(), answer.errorMessage());
     }
 
-    /// @return what each matched
+    /// Deletes the ACLs that match the filters, and returns the broker's result for each filter.
     static Map<AclBindingFilter, DeleteAclsResponse.Filter> delete(
             Links links, Collection<AclBindingFilter> filters) {
         var asked = new ArrayList<AclBindingFilter>(filters);

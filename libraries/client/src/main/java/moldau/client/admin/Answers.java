@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// Many answers as one.
+/// Combines and looks up the per-key futures of an admin result.
 final class Answers {
     private Answers() {}
 
@@ -20,14 +20,16 @@ final class Answers {
         });
     }
 
-    /// @throws IllegalArgumentException if nobody asked for it
+    /// Returns the future of one key.
+    ///
+    /// @throws IllegalArgumentException if the key was not in the request
     static <K, V> KafkaFuture<V> asked(Map<K, KafkaFuture<V>> futures, K key) {
         KafkaFuture<V> future = futures.get(key);
         if (future == null) throw new IllegalArgumentException(key + " was not asked for");
         return future;
     }
 
-    /// The answers of a second question for each answer of the first.
+    /// Flattens a future of per-key futures into one future of all their values.
     static <K, V> KafkaFuture<Map<K, V>> joined(KafkaFuture<Map<K, KafkaFuture<V>>> futures) {
         return KafkaFuture.of(futures.toCompletionStage().thenCompose(all -> together(all).toCompletionStage()));
     }

@@ -16,7 +16,7 @@ final class CallThreads {
         free = runningMax;
     }
 
-    /// Starts the thread now, or when its turn has come. The thread must call [#release] once.
+    /// Starts the thread now, or queues it if the limit is reached. The thread must call [#release] once.
     void start(Thread thread) {
         synchronized (this) {
             if (free == 0) {

@@ -5,7 +5,7 @@ import java.util.List;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 
-/// What brokers say of configs, in the words of programs written for Kafka.
+/// Converts the configs in brokers' responses to the admin API's [Config].
 final class ConfigViews {
     private ConfigViews() {}
 
@@ -26,7 +26,7 @@ final class ConfigViews {
         return new Config(entries);
     }
 
-    /// Of a topic that was just made.
+    /// Returns the configs of a newly created topic.
     static Config of(CreateTopicsResponse.Topic topic) {
         var entries = new ArrayList<ConfigEntry>();
         for (var each : topic.configs() == null ? List.<CreateTopicsResponse.Config>of() : topic.configs()) {

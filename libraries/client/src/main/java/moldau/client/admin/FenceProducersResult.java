@@ -12,7 +12,7 @@ public class FenceProducersResult {
         this.futures = futures;
     }
 
-    /// What the next producer of a transactional id would go on with.
+    /// The producer id and epoch that a transactional id has after its producer was fenced.
     record Next(long producerId, short epoch) {}
 
     /// Returns the result of each transactional id.

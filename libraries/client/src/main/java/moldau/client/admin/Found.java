@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import moldau.client.common.KafkaFuture;
 
-/// What a list came to, for those who want what there is of it, and the reason for the rest apart.
+/// Splits the future of a listing into the `valid()` and `errors()` futures of its result, neither of which fails.
 final class Found {
     private Found() {}
 

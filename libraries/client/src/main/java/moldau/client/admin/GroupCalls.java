@@ -20,9 +20,9 @@ import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.StreamsGroupDescribeRequest;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 
-/// The calls of [Admin] about groups and what they have committed.
+/// Implements the calls of [Admin] for groups and their committed offsets.
 final class GroupCalls {
-    /// Characters of a reason that are sent.
+    /// The reason in a LeaveGroup request is truncated to this many characters.
     private static final int REASON_MAX = 255;
 
     private final moldau.client.Admin engine;

@@ -17,7 +17,7 @@ import moldau.client.common.acl.AclOperation;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.message.ListGroupsResponse;
 
-/// What coordinators say of groups, in the words of programs written for Kafka.
+/// Converts group coordinators' responses to the admin API's classes.
 final class GroupViews {
     private GroupViews() {}
 
@@ -63,7 +63,9 @@ final class GroupViews {
         return Optional.of(speaks == GroupDescription.Speaks.CONSUMER);
     }
 
-    /// @param wanted null for all that there are; one of which nothing is committed is null
+    /// Converts committed offsets. A partition without a committed offset maps to null.
+    ///
+    /// @param wanted null for all partitions that have an offset
     static Map<TopicPartition, OffsetAndMetadata> offsets(
             Map<TopicPartition, Groups.Committed> committed, Collection<TopicPartition> wanted) {
         var found = new HashMap<TopicPartition, OffsetAndMetadata>();

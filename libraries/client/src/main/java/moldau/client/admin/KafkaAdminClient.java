@@ -57,7 +57,8 @@ public class KafkaAdminClient extends AdminClient {
         if (!given.has(ClientKeys.CLIENT_ID)) {
             given.values().put(ClientKeys.CLIENT_ID, "adminclient-" + UNNAMED.incrementAndGet());
         }
-        // A call that may not last as long as one of its requests could never use that time.
+        // Unless it is set, the API timeout is at least `request.timeout.ms`, so that a request can use its whole
+        // timeout.
         given.values().putIfAbsent(ClientKeys.DEFAULT_API_TIMEOUT_MS, Math.max(
                 AdminSettings.DEFAULT_API_TIMEOUT_MS.preset(), given.get(ConnectionSettings.REQUEST_TIMEOUT_MS)));
         try {
@@ -96,7 +97,8 @@ public class KafkaAdminClient extends AdminClient {
         questions.close(timeout, () -> {
             telemetry.close();
             registry.close();
-            // An interrupted caller would leave the connections open.
+            // The interrupt flag is cleared meanwhile, because closing on an interrupted thread would leave the
+            // connections open.
             boolean interrupted = Thread.interrupted();
             engine.close();
             if (interrupted) Thread.currentThread().interrupt();

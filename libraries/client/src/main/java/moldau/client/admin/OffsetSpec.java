@@ -37,7 +37,7 @@ public class OffsetSpec {
         return new EarliestPendingUploadSpec();
     }
 
-    /// As the protocol says it.
+    /// Returns the timestamp field of a ListOffsets request, in which negative values select the special offsets.
     long timestamp() {
         return switch (this) {
             case TimestampSpec at -> at.timestamp;

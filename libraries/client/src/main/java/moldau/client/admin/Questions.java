@@ -26,15 +26,18 @@ import moldau.client.common.errors.UnknownServerException;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 
-/// The calls of one [Admin] that are under way. Each blocks on a thread of its own and is repeated until its time is
-/// over; what it throws is said in the words of programs written for Kafka.
+/// Runs the calls of one [Admin]. Each call blocks on a thread of its own and is retried until its timeout. The
+/// engine's exceptions are converted to those of Kafka's API.
 final class Questions {
-    /// Errors that say that somebody else is to be asked, or the same one a moment later.
+    /// The errors after which a call is retried, because a leader, coordinator or controller has moved or is not ready.
     private static final Set<Short> PASSING = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_COORDINATOR,
             Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_LEADER_OR_FOLLOWER,
             Errors.LEADER_NOT_AVAILABLE);
 
-    /// @param ended counts down when the thread is through, which may not have started yet
+    /// A call in progress.
+    ///
+    /// @param ended counts down when the call's thread has finished; unlike a join, this also works before the thread
+    ///     has started
     private record OpenCall(CompletableFuture<?> answer, CountDownLatch ended) {}
 
     private final int defaultTimeoutMs;
@@ -60,7 +63,7 @@ final class Questions {
         return KafkaFuture.of(asked(options, question, new CallThreads(1)));
     }
 
-    /// A question that has no answer but that it is done.
+    /// Runs a call that returns no value.
     KafkaFuture<Void> done(AbstractOptions<?> options, Runnable order) {
         return later(options, () -> {
             order.run();
@@ -68,9 +71,9 @@ final class Questions {
         });
     }
 
-    /// One question with an answer for each of many.
+    /// Runs one request for all keys, and returns a future for each key.
     ///
-    /// @param answer takes each one's part; may throw why there is none
+    /// @param answer extracts a key's result from the response, or throws that key's error
     <K, A, V> Map<K, KafkaFuture<V>> each(
             AbstractOptions<?> options, Collection<K> keys, Supplier<A> question, BiFunction<A, K, V> answer) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
@@ -81,7 +84,7 @@ final class Questions {
         return futures;
     }
 
-    /// A question for each of many.
+    /// Runs a separate request for each key.
     <K, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         var threads = new CallThreads(threadsMax);
@@ -91,7 +94,7 @@ final class Questions {
         return futures;
     }
 
-    /// A question for each entry, as it is now: the caller may change its map afterwards.
+    /// Runs a separate request for each entry. The map is read at once, so the caller may change it afterwards.
     <K, W, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Map<K, W> wishes, BiFunction<K, W, V> question) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         var threads = new CallThreads(threadsMax);
@@ -100,10 +103,10 @@ final class Questions {
         return futures;
     }
 
-    /// One request for all entries. An entry whose part of the answer is a passing error is asked for again by itself.
+    /// Runs one request for all entries. An entry that gets a retriable error is retried in a request of its own.
     ///
-    /// @param request gives the part of each entry that it is handed
-    /// @param answer reads a part; may throw why it is none
+    /// @param request sends a request for the given entries, and returns each entry's part of the response
+    /// @param answer converts a part to the entry's result, or throws its error
     <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
             Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
         if (wishes.isEmpty()) return new LinkedHashMap<>();
@@ -133,7 +136,7 @@ final class Questions {
             try {
                 A found;
                 try {
-                    // The call may have timed out while this thread waited for its turn.
+                    // The call may have timed out while this thread was queued.
                     if (answer.isDone() || inTime.isDone()) return;
                     found = persist(options, question, answer, lastFailure);
                 } finally {
@@ -157,7 +160,7 @@ final class Questions {
             underWay.put(thread, new OpenCall(answer, ended));
             threads.start(thread);
         }
-        // What programs chain to a future may block, and so must not run on the JDK's one thread for timeouts.
+        // The program's callbacks on the future may block, so they must not run on the JDK's single timeout thread.
         inTime.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionallyAsync(_ -> {
             thread.interrupt();
             answer.completeExceptionally(late(timeoutMs, lastFailure.get()));
@@ -165,9 +168,10 @@ final class Questions {
         }, Thread::startVirtualThread);
     }
 
-    /// A call whose time went by behind a quota fails with that, as programs written for Kafka expect.
+    /// Returns the exception for a call that has timed out. If the last attempt exceeded a quota, that error is
+    /// returned instead of a timeout, as programs written for Kafka expect.
     ///
-    /// @param why the last try failed; null if none did
+    /// @param why the failure of the last attempt, or null if no attempt has failed
     private static RuntimeException late(int timeoutMs, RuntimeException why) {
         if (why instanceof Refused refused && refused.code() == Errors.THROTTLING_QUOTA_EXCEEDED) return why;
         return new TimeoutException("The call was not answered within " + timeoutMs + " ms"
@@ -203,7 +207,7 @@ final class Questions {
         };
     }
 
-    /// Takes no more calls, gives those under way their time, fails the rest, and then runs `last`.
+    /// Rejects new calls, waits up to `timeout` for those in progress, fails the rest, and then runs `last`.
     void close(Duration timeout, Runnable last) {
         synchronized (this) {
             closing = true;
@@ -216,7 +220,7 @@ final class Questions {
             });
             last.run();
         };
-        // What is chained to a future runs on its call's thread, which cannot wait for itself.
+        // A future's callback may close the client. It runs on its call's thread, which cannot wait for itself.
         if (underWay.containsKey(Thread.currentThread())) Thread.startVirtualThread(finish);
         else finish.run();
     }

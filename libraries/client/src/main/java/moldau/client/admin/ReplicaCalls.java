@@ -18,7 +18,7 @@ import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
 import moldau.wire.Errors;
 
-/// The calls of [Admin] about who holds and leads partitions, and in which directories.
+/// Implements the calls of [Admin] for leader elections, reassignments and log directories.
 final class ReplicaCalls {
     private final moldau.client.Admin engine;
     private final Questions questions;

@@ -14,7 +14,7 @@ import moldau.client.common.GroupState;
 import moldau.client.common.Node;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 
-/// What coordinators say of streams groups, in the words of programs written for Kafka.
+/// Converts a StreamsGroupDescribe response to the admin API's classes.
 final class StreamsGroupViews {
     private static final byte SOURCE = 1;
     private static final byte SINK = 3;
@@ -90,7 +90,7 @@ final class StreamsGroupViews {
                 }).toList());
     }
 
-    /// The protocol names successors only.
+    /// Converts topology nodes. The protocol lists only successors, so the predecessors are derived from them.
     private static List<StreamsGroupTopologyDescription.Node> nodes(
             List<StreamsGroupDescribeResponse.TopologyNode> all) {
         var nodes = new ArrayList<StreamsGroupTopologyDescription.Node>();

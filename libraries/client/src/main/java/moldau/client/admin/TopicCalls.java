@@ -41,7 +41,7 @@ final class TopicCalls {
                 questions.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
     }
 
-    /// What an answer says of one topic, and of the quota.
+    /// One topic's entry in a response, with the response's throttle time.
     private record Outcome<T>(T row, int throttleTimeMs) {}
 
     private static CreateTopicsResult.TopicMetadataAndConfig made(
@@ -158,8 +158,8 @@ final class TopicCalls {
         }));
     }
 
-    /// All are asked for together first. Those that this does not find are asked for one by one, so that a partition
-    /// without a leader holds up no other.
+    /// Looks up all partitions together first. Those that get no offset this way are retried one by one, so that a
+    /// partition without a leader does not delay the others.
     ListOffsetsResult listOffsets(
             Map<TopicPartition, OffsetSpec> topicPartitionOffsets, ListOffsetsOptions options) {
         var wanted = new LinkedHashMap<TopicPartition, Long>();

@@ -19,13 +19,13 @@ import moldau.wire.message.DescribeTopicPartitionsResponse;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
-/// What brokers say of topics, in the words of programs written for Kafka.
+/// Looks up topics, and converts brokers' responses to the admin API's classes.
 final class TopicViews {
     private static final int NOBODY_ASKED = Integer.MIN_VALUE;
 
     private TopicViews() {}
 
-    /// Topics by name, or why one cannot be described, and the brokers that keep them.
+    /// The description or error of each topic by name, and the cluster's brokers by id.
     record Described(Map<String, DescribeTopicPartitionsResponse.Topic> topics, Map<Integer, Node> nodes) {
         static Described of(moldau.client.Admin engine, Collection<String> names) {
             var topics = new LinkedHashMap<String, DescribeTopicPartitionsResponse.Topic>();
@@ -50,7 +50,7 @@ final class TopicViews {
                     withOperations ? operations(found.topicAuthorizedOperations()) : null, uuid(found.topicId()));
         }
 
-        /// Null stays null. One that is away has no address.
+        /// Looks up brokers by id, or returns null for null. An unknown broker becomes a node without an address.
         private List<Node> nodes(List<Integer> ids) {
             if (ids == null) return null;
             var all = new ArrayList<Node>();
@@ -63,7 +63,7 @@ final class TopicViews {
         return new Node(broker.brokerId(), broker.host(), broker.port(), broker.rack(), broker.isFenced());
     }
 
-    /// @return null if nobody asked for them
+    /// Decodes the bit field of authorized operations, or returns null if they were not requested.
     static Set<AclOperation> operations(int bits) {
         if (bits == NOBODY_ASKED) return null;
         var all = EnumSet.noneOf(AclOperation.class);
@@ -98,7 +98,9 @@ final class TopicViews {
         return names;
     }
 
-    /// @throws Refused if it is none of these
+    /// Returns the name of the topic with this id.
+    ///
+    /// @throws Refused if `names` lacks the id
     static String named(Map<Uuid, String> names, Uuid id) {
         String name = names.get(id);
         if (name == null) throw new Refused(Errors.UNKNOWN_TOPIC_ID, "topic " + id, null);

@@ -14,7 +14,7 @@ import moldau.client.common.KafkaFuture;
 import moldau.wire.message.DescribeProducersResponse;
 import moldau.wire.message.ListTransactionsRequest;
 
-/// Transactions between programs and the protocol.
+/// Converts between the admin API's classes for transactions and the protocol's messages.
 final class TransactionViews {
     private TransactionViews() {}
 
@@ -51,7 +51,7 @@ final class TransactionViews {
                 .withTransactionalIdPattern(options.filteredTransactionalIdPattern());
     }
 
-    /// By the broker that coordinates them.
+    /// Groups the listed transactions by the broker id of their coordinator.
     static Map<Integer, KafkaFuture<Collection<TransactionListing>>> listed(List<TransactionStates.Listed> all) {
         var byBroker = new TreeMap<Integer, Collection<TransactionListing>>();
         for (TransactionStates.Listed each : all) {

@@ -9,7 +9,7 @@ import moldau.client.common.errors.UnacceptableCredentialException;
 import moldau.client.common.errors.UnsupportedSaslMechanismException;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 
-/// Log-ins by SCRAM between programs and the protocol.
+/// Converts between the admin API's classes for SCRAM credentials and the protocol's messages.
 final class UserViews {
     private UserViews() {}
 

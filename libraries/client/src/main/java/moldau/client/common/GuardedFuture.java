@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// A future that whoever is handed it can wait for and build on, but not complete.
+/// A future that the application can wait for and chain callbacks to, but cannot complete.
 final class GuardedFuture<T> extends CompletableFuture<T> {
     boolean succeed(T value) {
         return super.complete(value);
@@ -49,7 +49,8 @@ final class GuardedFuture<T> extends CompletableFuture<T> {
         throw notYours();
     }
 
-    /// The JDK's own would fail to complete it, silently.
+    /// Sets the timeout on a copy. The JDK's implementation would call `completeExceptionally`, which this class
+    /// rejects, so the timeout would silently never fire.
     @Override
     public CompletableFuture<T> orTimeout(long timeout, TimeUnit unit) {
         var copy = new CompletableFuture<T>();

@@ -89,7 +89,8 @@ public class KafkaFuture<T> implements Future<T> {
     }
 
     protected boolean completeExceptionally(Throwable newException) {
-        // The JDK takes off one such wrapper, and this one is the failure itself.
+        // The JDK unwraps one CompletionException. If the failure itself is of that class, it is wrapped again to
+        // survive that.
         return answer.fail(newException instanceof CompletionException
                 ? new CompletionException(newException) : newException);
     }
@@ -121,7 +122,7 @@ public class KafkaFuture<T> implements Future<T> {
         }
     }
 
-    /// The JDK wraps a cancellation in a new one for each who asks.
+    /// Returns the original cancellation, which the JDK wraps in a new exception on each `get`.
     private static CancellationException first(CancellationException thrown) {
         return thrown.getCause() instanceof CancellationException original ? original : thrown;
     }

@@ -25,9 +25,9 @@ public final class Given {
     /// The key of the object by which the clients in a node's process log in as that node. It is not for users.
     public static final String NODE_LOGIN = "moldau.internal.node.login";
 
-    /// The text by which the plug-ins of a connection find the objects among the settings: see [#withObjects].
+    /// The key of an internal setting, whose value lets [#withObjects] find the original objects of the settings.
     private static final String TICKET = "moldau.given.objects";
-    /// An entry lasts as long as some settings hold its key.
+    /// The original objects by ticket. The keys are weak, so an entry lasts as long as a settings map holds its ticket.
     private static final Map<String, Map<String, Object>> BY_TICKET = Collections.synchronizedMap(new WeakHashMap<>());
     private static final AtomicLong TICKETS = new AtomicLong();
 
@@ -122,7 +122,7 @@ public final class Given {
                 if (all.getLast() instanceof Configurable configurable) configurable.configure(values);
             }
         } catch (Throwable e) {
-            // Nobody else has the plug-ins that were made before one failed.
+            // The caller never gets the plug-ins created so far, so they have to be closed here.
             all.forEach(PluginCalls::close);
             throw e;
         }

@@ -37,14 +37,14 @@ public final class PluginCalls {
         });
     }
 
-    /// A plug-in with a client of its own throws the classes by which the engine tells of its cluster. They are
-    /// wrapped, so that they cause no retry and are not reported as this cluster's errors.
+    /// Wraps an engine exception that a plug-in got from a client of its own, so that it causes no retry and is not
+    /// reported as an error of this client's cluster.
     public static KafkaException ofAnotherClient(Object plugin, RuntimeException thrown) {
         return new KafkaException(plugin.getClass().getName() + " failed: " + thrown, thrown);
     }
 
-    /// Calls code that only watches. It runs in the middle of the client's work, such as handing out records, so
-    /// nothing that it throws may pass.
+    /// Calls a plug-in that only observes, and logs whatever it throws. The call happens in the middle of the client's
+    /// work, such as returning records, which an exception must not abort.
     public static void tell(Object plugin, String method, Runnable code) {
         try {
             code.run();

@@ -15,7 +15,8 @@ import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
 import moldau.client.common.config.ConfigException;
 
-/// A way of sharing out that the client has anyway. Consumers use it as it is; programs may call it.
+/// The base of the public assignors that wrap one of the engine's. A consumer uses the wrapped assignor directly, so
+/// these methods serve programs that call or extend the class.
 abstract class BuiltIn implements ConsumerPartitionAssignor {
     private final Assignor assignor;
 
@@ -27,7 +28,9 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
         return assignor;
     }
 
-    /// @throws ConfigException if two have one name, by which the group chooses
+    /// Checks that the assignors have distinct names, because the group selects an assignor by name.
+    ///
+    /// @throws ConfigException if two have the same name
     static List<ConsumerPartitionAssignor> distinct(List<ConsumerPartitionAssignor> assignors) {
         var byName = new HashMap<String, ConsumerPartitionAssignor>();
         for (ConsumerPartitionAssignor each : assignors) {
@@ -77,13 +80,13 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
         return new GroupAssignment(assignments);
     }
 
-    /// @return by member id; every member has an entry
+    /// Returns the partitions of each member, by member id. Every member has an entry.
     public Map<String, List<TopicPartition>> assignPartitions(
             Map<String, List<PartitionInfo>> partitionsPerTopic, Map<String, Subscription> subscriptions) {
         var counts = new TreeMap<String, Integer>();
         partitionsPerTopic.forEach((topic, partitions) -> counts.put(topic, partitions.size()));
         if (subscriptions.values().stream().allMatch(each -> each.rackId().isEmpty())) {
-            // A program's class may have its own way of this.
+            // Without racks the public overload is used, because a subclass may override it.
             return assign(counts, subscriptions);
         }
         var racks = new HashMap<TopicPartition, Set<String>>();
@@ -100,7 +103,7 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
         return racks;
     }
 
-    /// As above, knowing only how many partitions each topic has.
+    /// Assigns partitions from the topics' partition counts alone, without regard to racks.
     public Map<String, List<TopicPartition>> assign(
             Map<String, Integer> partitionsPerTopic, Map<String, Subscription> subscriptions) {
         return assign(partitionsPerTopic, subscriptions, Map.of());

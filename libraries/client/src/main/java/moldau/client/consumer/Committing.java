@@ -14,7 +14,7 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Commits the offsets of one consumer, and says in Kafka's terms why it could not.
+/// Commits the offsets of one consumer, and converts failures to the exceptions of Kafka's API.
 final class Committing {
     private static final Logger LOG = LoggerFactory.getLogger(Committing.class);
 
@@ -38,7 +38,9 @@ final class Committing {
         }
     }
 
-    /// @param callback null for none
+    /// Commits asynchronously.
+    ///
+    /// @param callback may be null
     void later(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
         engine.commitOffsetsAsync(offsets, thrown -> {
             Exception why = thrown == null ? null : why(thrown);

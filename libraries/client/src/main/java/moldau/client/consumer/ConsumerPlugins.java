@@ -14,8 +14,8 @@ import moldau.client.config.Given;
 import moldau.client.config.PluginCalls;
 import moldau.client.engine.metrics.ClientRegistry;
 
-/// The program's classes that one consumer works with: deserializers, interceptors, assignors and metric reporters.
-/// Each is told the consumer's `client.id`, and each is closed whatever the others do.
+/// The plug-ins of one consumer: deserializers, interceptors, assignors and metric reporters. They are configured with
+/// the consumer's `client.id`. A failure to close one does not keep the others open.
 final class ConsumerPlugins<K, V> implements AutoCloseable {
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
@@ -52,7 +52,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
         }
     }
 
-    /// Made as Kafka makes it, for dashboards and quotas go by it.
+    /// Generates the default client id in Kafka's format, because dashboards and quotas depend on it.
     private static String clientId(Given given) {
         Object instance = given.values().get(ConsumerConfig.GROUP_INSTANCE_ID_CONFIG);
         return "consumer-" + given.values().get(ConsumerConfig.GROUP_ID_CONFIG) + "-"
@@ -78,7 +78,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
         return new Interceptors<>(all);
     }
 
-    /// On the loop, which no plug-in may end by failing.
+    /// Passes the cluster id to the listeners. This runs on the event loop, so their exceptions are only logged.
     void tellCluster(String clusterId) {
         for (ClusterResourceListener each : listeners) {
             PluginCalls.tell(each, "onUpdate", () -> each.onUpdate(new ClusterResource(clusterId)));

@@ -6,7 +6,7 @@ import moldau.client.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All interceptors of one consumer, one after the other. None of them can keep records back by failing.
+/// Calls a consumer's interceptors in order. An interceptor's exception is logged, and does not withhold any record.
 final class Interceptors<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(Interceptors.class);
 

@@ -222,7 +222,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         try {
             return plugins.interceptors.consumed(records);
         } catch (Throwable e) {
-            // The program has not seen them, so they must not count as read.
+            // The program has not seen these records, so the positions are rewound to deliver them again.
             for (TopicPartition each : records.partitions()) {
                 engine.seek(each, records.records(each).getFirst().offset());
             }

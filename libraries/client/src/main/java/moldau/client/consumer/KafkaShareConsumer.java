@@ -221,7 +221,8 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
                 callback.onComplete(Map.of(each.partition(), each.offsets()),
                         each.failure() == null ? null : Translation.of(each.failure()));
             } catch (Exception | Error e) {
-                // A poll that has records must not end by this: the next one would accept them unseen.
+                // The exception must not abort a poll that has taken records, because the next poll would accept them
+                // unseen.
                 LOG.error("The callback for acknowledgements of {} failed", each.partition().topicPartition(), e);
             } finally {
                 isCallingBack = false;
@@ -267,10 +268,11 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     private void shutDown(Duration timeout) {
         Duration limited = Patience.limited(timeout);
-        // A callback is refused also when it is closing that calls it.
+        // A call from the acknowledgement callback must throw below, even if the callback runs during close().
         if (user.isClosed() && !isCallingBack) return;
         run(() -> {
-            // What was said is still sent, or records that are done would come again.
+            // Pending acknowledgements are sent even on an interrupted thread, or processed records would be
+            // redelivered.
             boolean wasInterrupted = Thread.interrupted();
             try (plugins) {
                 user.close();

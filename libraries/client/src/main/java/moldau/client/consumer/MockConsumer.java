@@ -37,7 +37,8 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     private final Set<TopicPartition> assigned = new HashSet<>();
     private final Set<TopicPartition> paused = new HashSet<>();
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    /// Where partitions go on that were told to seek to an end, which the test may say later.
+    /// The pending reset (`earliest` or `latest`) of each partition. It is resolved lazily, because the test may set
+    /// the offsets after the seek.
     private final Map<TopicPartition, String> resets = new HashMap<>();
     private final List<KafkaMetric> addedMetrics = new ArrayList<>();
     private Set<String> topics = Set.of();
@@ -215,7 +216,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         while (here.hasNext() && taken.size() < countMax) {
             ConsumerRecord<K, V> each = here.next();
             if (each.offset() < position) continue;
-            // What was read once does not come again: a test adds it again after a seek.
+            // A polled record is removed, so a test has to add it again after a seek.
             here.remove();
             taken.add(each);
             position = each.offset() + 1;
@@ -224,7 +225,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         return taken;
     }
 
-    /// Where a partition is read on.
+    /// Returns a partition's position, falling back to its committed offset and then to the reset strategy.
     private long found(TopicPartition partition) {
         Long known = positions.get(partition);
         if (known != null) return known;
@@ -378,7 +379,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     @Override
     public synchronized void seekToEnd(Collection<TopicPartition> partitions) {
         for (TopicPartition each : partitions.isEmpty() ? assignment() : partitions) {
-            // Records that are added later move the end, and have to be read.
+            // A known end offset is used at once, because records added later move the end and must still be read.
             if (ends.containsKey(each)) seek(each, ends.get(each));
             else reset(List.of(each), "latest");
         }

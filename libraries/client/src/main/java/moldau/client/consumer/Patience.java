@@ -15,10 +15,9 @@ import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.WakeupException;
 import moldau.client.engine.group.CoordinatorFinder;
 
-/// How long the thread of a consumer waits: until there is an answer, the time is over, or another thread
-/// wakes it.
+/// Makes a consumer's blocking calls end on a timeout, a `wakeup()` or an interrupt.
 final class Patience {
-    /// Longer than anybody waits, and short enough to be added to the clock.
+    /// The cap on timeouts, which is practically infinite but does not overflow when it is added to the clock.
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final long AGAIN_MS = 100;
 
@@ -31,7 +30,7 @@ final class Patience {
         return timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
     }
 
-    /// Callable from any thread.
+    /// Makes the current or the next wait throw a [WakeupException]. Any thread may call this.
     void wake() {
         if (isDeaf) return;
         isWoken = true;
@@ -39,16 +38,18 @@ final class Patience {
         if (waiting != null) waiting.completeExceptionally(new WakeupException());
     }
 
-    /// No wakeup counts any more, neither an earlier one nor a later.
+    /// Disables pending and future wakeups.
     ///
-    /// @return false if that was so already
+    /// @return false if they were already disabled
     boolean stopWaking() {
         boolean wasDeaf = isDeaf;
         isDeaf = true;
         return !wasDeaf;
     }
 
-    /// @throws WakeupException once for each time that it was woken
+    /// Throws if the caller has to stop waiting.
+    ///
+    /// @throws WakeupException if a wakeup is pending, which this clears
     /// @throws InterruptException if the thread is interrupted
     void check() {
         checkInterrupt();
@@ -62,7 +63,8 @@ final class Patience {
         throw new InterruptException("The consumer's thread is interrupted.");
     }
 
-    /// Asks something that blocks, elsewhere, and waits here. What fails for now is asked again while there is time.
+    /// Runs a blocking request on another thread, so that a wakeup can end the wait for it. Retriable failures are
+    /// retried until the timeout.
     <A> A ask(Duration timeout, String what, Supplier<A> question) {
         long timeoutMs = limited(timeout).toMillis();
         var answer = new CompletableFuture<A>();

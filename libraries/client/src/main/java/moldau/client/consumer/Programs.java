@@ -15,13 +15,13 @@ import moldau.client.Assignor;
 import moldau.client.common.Cluster;
 import moldau.client.config.PluginCalls;
 
-/// A program's own way of sharing out, as the client below wants it.
+/// Adapts a program's [ConsumerPartitionAssignor] to the engine's [Assignor].
 final class Programs implements Assignor {
     private final ConsumerPartitionAssignor assignor;
     private final Supplier<ConsumerGroupMetadata> member;
     private final Function<Collection<String>, Cluster> clusters;
 
-    /// @param clusters tells of topics; may block
+    /// @param clusters fetches the metadata of the given topics, and may block
     private Programs(ConsumerPartitionAssignor assignor, Supplier<ConsumerGroupMetadata> member,
             Function<Collection<String>, Cluster> clusters) {
         this.assignor = assignor;
@@ -33,7 +33,7 @@ final class Programs implements Assignor {
             Function<Collection<String>, Cluster> clusters) {
         var all = new ArrayList<Assignor>();
         for (ConsumerPartitionAssignor each : assignors) {
-            // A program's class that extends one of ours may do anything in another way.
+            // A subclass of a built-in assignor may override any method, so it needs the adapter too.
             boolean isOurs = each.getClass().getSuperclass() == BuiltIn.class;
             all.add(isOurs ? ((BuiltIn) each).assignor() : new Programs(each, member, clusters));
         }

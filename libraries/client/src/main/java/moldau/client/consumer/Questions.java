@@ -17,7 +17,7 @@ import moldau.client.config.Given;
 import moldau.client.engine.consumer.TopicRefusal;
 import moldau.wire.Errors;
 
-/// What a consumer asks the cluster. The answers do not depend on what it reads.
+/// A consumer's lookups of offsets and metadata, which do not depend on its assignment.
 final class Questions {
     private final Admin admin;
     private final Patience patience;
@@ -31,7 +31,7 @@ final class Questions {
         this.makesTopics = given.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS);
     }
 
-    /// @return null for those of which nothing is committed
+    /// Fetches committed offsets. A partition without one maps to null.
     Map<TopicPartition, OffsetAndMetadata> committed(
             String groupId, Set<TopicPartition> partitions, Duration timeout) {
         if (partitions.isEmpty()) return Map.of();
@@ -46,7 +46,7 @@ final class Questions {
         return found;
     }
 
-    /// The first records as late as the times given; null where there is none.
+    /// Finds the first record at or after the given time in each partition. A partition without one maps to null.
     Map<TopicPartition, OffsetAndTimestamp> offsets(Map<TopicPartition, Long> times, Duration timeout) {
         var found = new HashMap<TopicPartition, OffsetAndTimestamp>();
         for (TopicPartition each : times.keySet()) found.put(each, null);
@@ -66,7 +66,7 @@ final class Questions {
         return found;
     }
 
-    /// Who gives no time at all is told of nothing, and does not fail.
+    /// Looks up offsets. With a timeout of zero, it returns an empty map instead of failing.
     private Map<TopicPartition, Admin.Position> positions(
             Map<TopicPartition, Long> wanted, Duration timeout, String what) {
         if (wanted.isEmpty() || timeout.isZero()) return Map.of();

@@ -16,15 +16,15 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// Makes records of keys and values as deserializers read them, where the bytes lie.
+/// Deserializes fetched records into [ConsumerRecord]s, directly from the fetch buffer where that is safe.
 final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     private final Deserializer<K> keyDeserializer;
     private final Deserializer<V> valueDeserializer;
     private final boolean lendsKeys;
     private final boolean lendsValues;
-    /// Of the batch before, as all records of a batch have the same.
+    /// The last record's leader epoch, which is reused because all records of a batch have the same.
     private Optional<Integer> leaderEpoch = Optional.empty();
-    /// Where the last record lay, and the one view of that which is lent for each key and value.
+    /// The buffer that held the last record, and a reusable view of it that is passed to the deserializers.
     private ByteBuffer window;
     private ByteBuffer view;
 
@@ -35,7 +35,7 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
         this.lendsValues = isDoneWithBytes(valueDeserializer);
     }
 
-    /// Whether it keeps nothing of the buffer that it reads from. Of a program's own nobody knows.
+    /// Returns whether a deserializer is known to keep no reference to its input buffer. A custom one might.
     private static boolean isDoneWithBytes(Deserializer<?> deserializer) {
         return deserializer.getClass().getPackage() == Deserializer.class.getPackage()
                 && !(deserializer instanceof ByteBufferDeserializer);

@@ -6,8 +6,8 @@ import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.InvalidGroupIdException;
 
-/// Which partitions a consumer reads: those its group gives it of topics or of a pattern, or those it was told.
-/// Never two of them at once.
+/// Tracks how a consumer gets its partitions: by subscribing to topics or a pattern, or by manual assignment. These
+/// modes exclude each other.
 final class Selection {
     private final moldau.client.Consumer engine;
     private final boolean hasGroup;
@@ -50,7 +50,7 @@ final class Selection {
                 + ", so no topic would match: .* matches all.");
     }
 
-    /// For one who reads in one way and asks for another.
+    /// Returns the exception for switching the subscription mode without unsubscribing first.
     static IllegalStateException mixed() {
         return new IllegalStateException("Subscribing to topics, subscribing to a pattern and assigning partitions"
                 + " cannot be combined. Call unsubscribe() first.");
@@ -69,8 +69,10 @@ final class Selection {
         return by != By.NOTHING && by != By.PARTITIONS;
     }
 
-    /// @param topics none to read nothing
-    /// @param listener null for none
+    /// Subscribes to topics.
+    ///
+    /// @param topics empty to unsubscribe
+    /// @param listener may be null
     void topics(Collection<String> topics, RebalanceListener listener) {
         needGroup();
         if (topics.isEmpty()) {
@@ -80,19 +82,19 @@ final class Selection {
         become(By.TOPICS, () -> engine.subscribe(topics, orNone(listener)));
     }
 
-    /// Topics that match here.
+    /// Subscribes to a pattern that the client evaluates.
     void pattern(Pattern pattern, RebalanceListener listener) {
         needGroup();
         become(By.PATTERN, () -> engine.subscribe(pattern, orNone(listener)));
     }
 
-    /// Topics that match at the broker.
+    /// Subscribes to a pattern that the broker evaluates.
     void matching(String pattern, RebalanceListener listener) {
         needGroup();
         become(By.EXPRESSION, () -> engine.subscribeMatching(pattern, orNone(listener)));
     }
 
-    /// @param partitions none to read nothing
+    /// Assigns partitions manually. An empty collection unsubscribes.
     void partitions(Collection<TopicPartition> partitions) {
         if (partitions.isEmpty()) {
             nothing();

@@ -7,13 +7,13 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.errors.Translation;
 
-/// Lets one thread at a time use a consumer, and none once it is closed. What fails does so in Kafka's terms.
+/// Rejects concurrent use of a consumer and use after close, and converts the engine's exceptions to Kafka's.
 final class SoleUser {
     private final AtomicReference<Thread> user = new AtomicReference<>();
     private int uses;
     private volatile boolean closed;
 
-    /// Runs a step of the one thread that may use the consumer now. A listener may come back from within.
+    /// Runs a call with exclusive access to the consumer. It is reentrant, because a listener may call the consumer.
     <A> A use(Supplier<A> step) {
         Thread current = Thread.currentThread();
         if (user.get() != current && !user.compareAndSet(null, current)) {
@@ -42,7 +42,7 @@ final class SoleUser {
         return closed;
     }
 
-    /// Called from within the last step.
+    /// Rejects all later calls. It is called from inside the consumer's last [#use].
     void close() {
         closed = true;
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.engine.consumer.PositionTaker;
 
-/// What one poll hands out, put in the lists of its partitions.
+/// Collects the records of one poll by partition.
 final class Taken<K, V> implements PositionTaker {
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> all = new LinkedHashMap<>();
     private final List<TopicPartition> advanced = new ArrayList<>(0);
@@ -35,7 +35,7 @@ final class Taken<K, V> implements PositionTaker {
         return !advanced.isEmpty();
     }
 
-    /// @param engine knows where each partition goes on
+    /// @param engine supplies the next offset of each partition
     ConsumerRecords<K, V> records(moldau.client.Consumer engine) {
         var next = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
         var moved = new ArrayList<>(all.keySet());

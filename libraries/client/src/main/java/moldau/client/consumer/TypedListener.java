@@ -5,7 +5,7 @@ import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
 
-/// A program's listener, as the client below wants it. What it throws comes out of the poll as a [KafkaException].
+/// Adapts a program's rebalance listener to the engine's. Its exceptions leave the poll as a [KafkaException].
 record TypedListener(ConsumerRebalanceListener listener) implements RebalanceListener {
     TypedListener {
         needed(listener);

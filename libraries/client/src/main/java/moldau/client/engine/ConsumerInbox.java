@@ -6,11 +6,10 @@ import java.util.concurrent.TimeUnit;
 import moldau.client.Unreachable;
 import moldau.client.net.ClientFailure;
 
-/// What is heard on the loop and has to be done on the consumer's thread. Any thread adds; only the consumer's runs
-/// and waits.
+/// Passes work from the event loop to the consumer's thread. Any thread may add tasks, but only the consumer's thread
+/// runs them and waits for them.
 ///
-/// There are two trays, because a program that asks for a position or commits must not have its partitions taken
-/// away in the middle of that call.
+/// There are two queues, because a rebalance must not take partitions away in the middle of `position()` or a commit.
 public final class ConsumerInbox {
     private final ConcurrentLinkedQueue<Runnable> answers = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<Runnable> forPoll = new ConcurrentLinkedQueue<>();
@@ -23,13 +22,13 @@ public final class ConsumerInbox {
         failure.onFailure(this::nudge);
     }
 
-    /// Adds what any call may do that looks for a position.
+    /// Queues a task that may also run outside a poll, such as while `position()` waits.
     public void add(Runnable answer) {
         answers.add(answer);
         nudge();
     }
 
-    /// Adds what only a poll may do: records, and all that the group decides.
+    /// Queues a task that may run only in a poll, such as delivering records or handling a rebalance.
     public void addForPoll(Runnable event) {
         forPoll.add(event);
         nudge();
@@ -54,7 +53,7 @@ public final class ConsumerInbox {
         for (Runnable next = tray.poll(); next != null; next = tray.poll()) next.run();
     }
 
-    /// Waits until something has come, for at most so long. It runs nothing.
+    /// Waits up to `ms` for a new task or a [#nudge], without running any task.
     ///
     /// @throws Unreachable if the thread is interrupted
     public void await(long ms) {

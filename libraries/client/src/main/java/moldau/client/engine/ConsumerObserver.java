@@ -3,12 +3,12 @@ package moldau.client.engine;
 import java.util.Set;
 import moldau.client.TopicPartition;
 
-/// Hears what a consumer does, in order to count it. It is told once for each request or poll and never for each
-/// record. Calls come from the consumer's thread and from the loop, so they must not block.
+/// Receives a consumer's events for its metrics, once per request or poll and never per record. Calls come from the
+/// consumer's thread and from the event loop, so they must not block.
 public interface ConsumerObserver {
     ConsumerObserver NONE = new ConsumerObserver() {};
 
-    /// What takes time in a group.
+    /// The group operations whose duration is measured.
     enum Timed {
         COMMIT,
         HEARTBEAT,
@@ -24,23 +24,25 @@ public interface ConsumerObserver {
 
     default void rebalanceFailed() {}
 
-    /// These are all partitions that are read from now on.
+    /// Reports the consumer's complete new assignment.
     default void assigned(Set<TopicPartition> partitions) {}
 
-    /// A broker has answered a fetch with so many bytes and records in all.
+    /// Reports a fetch response, with its total bytes and records.
     default void fetched(long ms, int throttleMs, long bytes, long records) {}
 
-    /// An answer to a fetch had so much of one topic.
+    /// Reports one topic's part of a fetch response.
     default void fetched(String topic, long bytes, long records) {}
 
     /// Records were handed to the program.
     default void consumed(TopicPartition partition, int records, long bytes) {}
 
+    /// Reports a partition's lag and lead.
+    ///
     /// @param lag records from the position to the end
-    /// @param lead records from the start of the log to the position; negative if the broker does not tell
-    /// @param replica that is read from in the place of the leader; -1 for none
+    /// @param lead records from the log start offset to the position; negative if unknown
+    /// @param replica the preferred read replica, or -1 for the leader
     default void stands(TopicPartition partition, long lag, long lead, int replica) {}
 
-    /// A poll waited so long for something to come.
+    /// Reports the time that a poll has spent waiting.
     default void idled(long nanos) {}
 }

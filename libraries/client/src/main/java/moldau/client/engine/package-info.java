@@ -1,6 +1,6 @@
-/// The machinery behind both faces of the client: the plain one in `moldau.client`, and Kafka's names in
-/// `producer`, `consumer`, `admin` and `common`. Programs import nothing from here.
+/// The engine behind both client APIs: the plain one in `moldau.client`, and Kafka's in `producer`, `consumer`, `admin`
+/// and `common`. Programs import nothing from here.
 ///
-/// `producer` turns records into batches and sends them, `consumer` fetches and commits, `group` keeps a member in its
-/// group. All three reach brokers through `moldau.client.net`.
+/// `producer` turns records into batches and sends them, `consumer` fetches and commits, and `group` keeps a member in
+/// its group. All three reach brokers through `moldau.client.net`.
 package moldau.client.engine;

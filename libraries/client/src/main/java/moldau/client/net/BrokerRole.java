@@ -29,7 +29,7 @@ public record BrokerRole(
         return coordinator(at, GROUP, group);
     }
 
-    /// While no other coordinator is named, there is nowhere to go, and the request goes on waiting.
+    /// Returns the role of a coordinator. A request keeps waiting until FindCoordinator names a different broker.
     ///
     /// @param keyType as in FindCoordinator
     public static BrokerRole coordinator(Endpoint at, byte keyType, String key) {

@@ -1,18 +1,18 @@
 package moldau.client.net;
 
-/// Whose turn it is to be asked about the cluster. A broker that is cut off from the others answers promptly with what
-/// it knew, so a client that has to ask again and again moves on to the next. Callable from any thread.
+/// Rotates the broker that gets metadata requests. An isolated broker responds promptly with stale metadata, so a
+/// client that keeps refreshing moves on to the next broker. It is thread-safe.
 final class BrokerTurns {
-    /// For how long one broker is asked in vain.
+    /// How long repeated requests go to the same broker.
     static final long TURN_MS = 500;
-    /// A question that comes this long after the last one is a new one.
+    /// A request that comes this long after the previous one does not count as a repetition.
     private static final long APART_MS = 3_000;
 
     private int turn;
     private long sinceMs;
     private long lastMs = Long.MIN_VALUE / 2;
 
-    /// Notes a question, and returns how many brokers to pass over.
+    /// Records a request, and returns how many brokers of the list to skip.
     synchronized int next(long nowMs) {
         if (nowMs - lastMs > APART_MS) sinceMs = nowMs;
         lastMs = nowMs;

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Endpoint;
 
-/// One name that stands for many brokers, as the names that their addresses have
+/// Expands a bootstrap host name to the canonical names of all its addresses
 /// (`client.dns.lookup=resolve_canonical_bootstrap_servers_only`).
 final class CanonicalNames {
     private CanonicalNames() {}
 
-    /// Blocks for the name service.
+    /// Resolves the name with a blocking DNS lookup.
     ///
-    /// @throws IllegalArgumentException if it does not know the name
+    /// @throws IllegalArgumentException if the name is unknown
     static List<Endpoint> of(Endpoint alias) {
         try {
             var found = new ArrayList<Endpoint>();

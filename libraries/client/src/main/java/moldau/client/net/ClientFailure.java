@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 public final class ClientFailure {
     private static final Logger LOG = LoggerFactory.getLogger(ClientFailure.class);
 
-    /// Null in any other world.
+    /// Null if the client does not run in a [LibraryWorld], as in the simulator.
     private final LibraryWorld world;
     private final String clientId;
     private final Runnable release = this::release;
@@ -82,7 +82,8 @@ public final class ClientFailure {
         }
     }
 
-    /// A world that was lent outlives the client. If it has failed, threads may still wait to be released.
+    /// Unregisters from the [LibraryWorld], which may be shared and outlive the client. After a failure the listener
+    /// stays, because it may still have to release waiting threads.
     void close() {
         if (world != null && !hasHappened()) world.forget(release);
     }

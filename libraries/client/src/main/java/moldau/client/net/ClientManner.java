@@ -6,9 +6,9 @@ import moldau.base.Saturating;
 import moldau.wire.conversation.Manner;
 import moldau.wire.message.ApiVersionsResponse;
 
-/// How a client treats brokers: as patiently as its settings say.
+/// Gives a client's connections their timeouts, backoffs and buffers, and counts their traffic.
 ///
-/// @param greeting hears what a broker says of itself and of the cluster
+/// @param greeting receives each connection's ApiVersions response
 /// @param nodePass null unless the client runs inside a node
 record ClientManner(Patience patience, Random random, LinkTally tally, SpareArrays spares,
         Consumer<ApiVersionsResponse> greeting, String nodePass) implements Manner {
@@ -40,7 +40,8 @@ record ClientManner(Patience patience, Random random, LinkTally tally, SpareArra
         return ANSWER_BYTES_MAX;
     }
 
-    /// They complete futures that anybody may read later: record batches in them are views.
+    /// Responses must keep their buffers, because they are read later through futures, and their record batches are
+    /// views of those buffers.
     @Override
     public boolean keepsAnswers() {
         return true;

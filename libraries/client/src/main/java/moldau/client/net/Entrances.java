@@ -12,22 +12,23 @@ import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// Where a blocking call goes that any broker can answer. Calls keep to one broker while it answers, because that one
-/// already knows what they have changed. Callable from any thread.
+/// Chooses the broker for blocking requests that any broker can serve. Requests stay with one broker while it responds,
+/// because its metadata already reflects their changes. It is thread-safe.
 final class Entrances {
-    /// For how long a broker is asked first that has answered in place of a silent one.
+    /// How long a broker is preferred after it has responded in place of an unresponsive one.
     private static final long PREFERRED_MS = 30_000;
-    /// A broker that has answered within this time need not show that it is there.
+    /// A broker that has responded within this time is not probed before a request that changes something.
     private static final long RECENT_MS = 1_000;
-    /// For how long a broker's address is believed. Another broker may have taken it over, and then nothing fails.
+    /// How long a broker's address is cached. It has to expire, because no request fails if another broker takes it
+    /// over.
     private static final long BELIEVED_MS = 300_000;
 
     private final Links links;
     private volatile List<MetadataResponse.Broker> brokers = List.of();
     private volatile long learntMs;
-    /// Where a request has failed since the latest metadata.
+    /// The addresses at which a request has failed since the latest metadata response.
     private final Set<Endpoint> failed = ConcurrentHashMap.newKeySet();
-    /// Null before the first of their kind.
+    /// The broker to try first, and the one that responded last. Both are null at first.
     private volatile Heard preferred;
     private volatile Heard last;
 
@@ -65,8 +66,8 @@ final class Entrances {
         return brokers.stream().map(each -> new Endpoint(each.host(), each.port())).toList();
     }
 
-    /// The bootstrap servers, then the other brokers that have been heard of: a client outlives the former. One that
-    /// may not begin anew keeps to the latter, since the old addresses may be another cluster's by now.
+    /// Returns the bootstrap servers and then the known brokers, because a client can outlive the former. Without
+    /// rebootstrapping only known brokers are used, as the bootstrap addresses may belong to another cluster by now.
     List<Endpoint> all() {
         List<Endpoint> known = ofBrokers();
         var distinct = new LinkedHashSet<Endpoint>();
@@ -78,7 +79,7 @@ final class Entrances {
         return all;
     }
 
-    /// Has the next broker asked from now on, if the answers of the last one have not helped for a turn.
+    /// Switches to the next broker if retries with the last one have not helped for [BrokerTurns#TURN_MS].
     void passOver(long inVainSinceMs) {
         List<Endpoint> known = ofBrokers();
         Heard stale = last;
@@ -92,10 +93,10 @@ final class Entrances {
         return heard != null && links.nowMs() - heard.atMs < ms;
     }
 
-    /// Tries each entrance once. A request that changes something cannot be taken away from a silent broker, so it goes
-    /// to one that has just answered. Blocks.
+    /// Tries each broker once, and blocks. A request that changes something cannot be sent to a second broker while the
+    /// first is silent, so it goes to one that has just responded.
     ///
-    /// @throws moldau.client.Unreachable if none answers before the deadline
+    /// @throws moldau.client.Unreachable if none responds before the deadline
     Response ask(Request request, long deadlineMs) {
         boolean isRisky = !FirstAnswer.isHarmless(request) && all().size() > 1 && !isWithin(last, RECENT_MS);
         if (isRisky) ask(Link.HELLO, deadlineMs);

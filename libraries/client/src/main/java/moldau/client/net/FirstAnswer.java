@@ -18,7 +18,7 @@ import moldau.wire.message.Response;
 final class FirstAnswer {
     private static final Set<Api> READS = EnumSet.of(Api.API_VERSIONS, Api.METADATA, Api.FIND_COORDINATOR,
             Api.DESCRIBE_CLUSTER, Api.DESCRIBE_CONFIGS, Api.DESCRIBE_TOPIC_PARTITIONS);
-    /// A question about an overdue request gets this fraction of the usual patience.
+    /// The factor by which [#hurried] shortens the wait before the next broker is tried.
     private static final int HURRY = 4;
 
     private final Links links;
@@ -59,7 +59,8 @@ final class FirstAnswer {
         return new FirstAnswer(links, request, candidates, Style.UNTIL_REFUSED).start();
     }
 
-    /// Whether several brokers may get the request at once. A producer id that nobody uses costs nothing.
+    /// Returns whether the request may go to several brokers at once. That includes InitProducerId without a
+    /// transactional id, because an unused producer id costs nothing.
     static boolean isHarmless(Request request) {
         return READS.contains(request.api())
                 || request instanceof InitProducerIdRequest it && it.transactionalId() == null;

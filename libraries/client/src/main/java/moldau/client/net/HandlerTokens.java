@@ -14,7 +14,7 @@ import moldau.wire.sasl.Bearer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tokens from a program's login callback handler. One serves all connections for most of its life.
+/// Gets OAuth tokens from a program's login callback handler. All connections share a token for most of its lifetime.
 final class HandlerTokens implements Bearer.Supplier, BackgroundRenewal.Source {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerTokens.class);
 
@@ -24,7 +24,7 @@ final class HandlerTokens implements Bearer.Supplier, BackgroundRenewal.Source {
     private long staleAtMs;
     private long expiresAtMs;
 
-    /// @param usedShare of a token's life, after which another is asked for
+    /// @param usedShare the fraction of a token's lifetime after which it is renewed
     HandlerTokens(AuthenticateCallbackHandler handler, double usedShare) {
         this.handler = handler;
         this.usedShare = usedShare;
@@ -61,7 +61,8 @@ final class HandlerTokens implements Bearer.Supplier, BackgroundRenewal.Source {
         LOG.warn("The token could not be renewed, so the current one is used until it expires: {}", why);
     }
 
-    /// The token is the program's code too, and so is asked here.
+    /// Gets a token and reads its fields. They are read here, where the caller catches failures, because the token's
+    /// class is plug-in code too.
     private void logIn(long nowMs) throws LoginException {
         var subject = new Subject();
         var module = new OAuthBearerLoginModule();

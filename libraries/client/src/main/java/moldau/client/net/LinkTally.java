@@ -3,7 +3,7 @@ package moldau.client.net;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleConsumer;
 
-/// What the connections of one client have done so far, after their greetings. Read by any thread.
+/// The traffic counters of a client's connections, from their handshakes on. Any thread may read them.
 public final class LinkTally {
     final LongAdder opened = new LongAdder();
     final LongAdder bytesIn = new LongAdder();
@@ -15,7 +15,7 @@ public final class LinkTally {
     private volatile DoubleConsumer sizes;
     private volatile Runnable closings;
 
-    /// Has the size of each request told, on the client's loop.
+    /// Sets a listener that gets the size of each request, on the event loop.
     public void onSent(DoubleConsumer listener) {
         sizes = listener;
     }
@@ -65,7 +65,7 @@ public final class LinkTally {
         return bytesIn.sum();
     }
 
-    /// From asking to the answer, of all responses together.
+    /// Returns the total latency of all requests that got a response.
     public double waitedMs() {
         return waitedNanos.sum() / 1e6;
     }

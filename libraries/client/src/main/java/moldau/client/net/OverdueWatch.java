@@ -31,7 +31,8 @@ final class OverdueWatch {
     private Loop.Timer timer;
     private long timerNanos = WatchedLink.NEVER;
     private long lastRoundNanos = Long.MIN_VALUE;
-    /// Starts at random, so that the clients of a silent broker do not all turn to the same other one.
+    /// The counter that selects the broker to ask. It starts at random, so that the clients of an unresponsive broker
+    /// spread over the others.
     private long rounds = -1;
 
     /// @param all a view of the client's connections
@@ -40,7 +41,7 @@ final class OverdueWatch {
         this.all = all;
     }
 
-    /// The link has a new request with a role.
+    /// Schedules a check for a connection that has a request to a leader or coordinator in flight.
     void watch(WatchedLink link) {
         long atNanos = roundNanos(link, links.nowNanos());
         if (atNanos >= timerNanos) return;
@@ -49,13 +50,13 @@ final class OverdueWatch {
         timer = links.loop().at(atNanos, this::look);
     }
 
-    /// When the link calls for the next round of questions. One whose connection has closed need not become overdue
-    /// first: a cluster replaces a broker that has ended within a fraction of a second.
+    /// Returns when to check next whether the connection's broker has lost its roles. A closed connection is checked
+    /// before its requests are overdue, because a cluster replaces a dead broker within a fraction of a second.
     private long roundNanos(WatchedLink link, long nowNanos) {
         long overdueNanos = link.overdueNanos();
         if (overdueNanos == WatchedLink.NEVER) return overdueNanos;
         boolean isBroken = isBroken(link);
-        // A response may make an overdue time earlier than it was, but never earlier than this.
+        // A response can move the overdue time forward, but never to less than the minimum wait from now.
         if (!isBroken && overdueNanos > nowNanos) {
             return Math.min(overdueNanos, nowNanos + WatchedLink.PATIENCE_NANOS_MIN);
         }
@@ -108,7 +109,8 @@ final class OverdueWatch {
         return witnesses;
     }
 
-    /// All are judged before the first is given up, which changes what its caller knows.
+    /// Fails the requests whose leader or coordinator has moved. All are tested first, because failing one changes its
+    /// caller's state.
     private static void judge(List<Call> calls, Response response) {
         calls.stream().filter(each -> each.role.hasMoved().test(response)).toList().forEach(Call::giveUp);
     }

@@ -3,15 +3,14 @@ package moldau.client.net;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConnectionSettings;
 
-/// What a client's settings say of the time that connections and failures take.
+/// A client's backoffs and connection timeouts.
 ///
-/// @param reconnect before a broker whose connection broke is connected to again
-/// @param retry before a request that failed is sent again
-/// @param setup how long a connection may take to come up, more after each failure
-/// @param idleMs after which a connection is not used any more; below 0 for never
-/// @param beginsAnew whether the bootstrap servers are asked again when no known broker answers
-/// @param beginsAnewMs how long no broker may have told of the cluster before all that is known of
-///     them is given up
+/// @param reconnect the backoff before reconnecting to a broker
+/// @param retry the backoff before retrying a request
+/// @param setup the connection setup timeout, which grows with each failure
+/// @param idleMs the idle time after which a connection is no longer used; negative for never
+/// @param beginsAnew whether the client rebootstraps when no known broker responds
+/// @param beginsAnewMs the time without metadata after which it rebootstraps
 public record Patience(
         Backoff reconnect, Backoff retry, Backoff setup, long idleMs, boolean beginsAnew, long beginsAnewMs) {
     static final Patience STANDARD = new Patience(new Backoff(50, 1_000), new Backoff(100, 1_000),

@@ -34,7 +34,7 @@ record ProvidedMechanism(String name, String service, Map<String, Object> settin
         return new Authentication(host);
     }
 
-    /// The settings contain secrets.
+    /// Returns only the name, because the settings contain secrets.
     @Override
     public String toString() {
         return name;

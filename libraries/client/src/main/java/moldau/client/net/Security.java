@@ -16,12 +16,12 @@ import moldau.wire.sasl.Mechanism;
 import moldau.wire.sasl.SaslNetwork;
 import org.slf4j.LoggerFactory;
 
-/// How brokers are spoken to, as `security.protocol` says: the same network with more around it.
+/// Wraps a client's network in TLS and SASL, as `security.protocol` requires.
 final class Security {
-    /// Null for the many clients that name none, and so load nothing of it.
+    /// Null if the settings name no security plug-in, so that most clients never load the plug-in support.
     private SecurityPlugins plugins;
 
-    /// @throws IllegalArgumentException if settings ask for what is not there
+    /// @throws IllegalArgumentException if the security settings are invalid or unsupported
     Network network(World world, Settings settings) {
         String protocol = settings.get(ConnectionSettings.SECURITY_PROTOCOL).toUpperCase(Locale.ROOT);
         if (!protocol.equals("PLAINTEXT")) loadPlugins(settings);

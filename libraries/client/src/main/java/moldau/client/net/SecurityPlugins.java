@@ -36,7 +36,7 @@ import moldau.wire.sasl.Jaas;
 import moldau.wire.sasl.Mechanism;
 import org.slf4j.LoggerFactory;
 
-/// The classes of a program's own that its settings name for TLS and for logging in.
+/// Loads the custom classes that a client's settings name for TLS and SASL.
 final class SecurityPlugins {
     private static final List<Setting<String>> SETTINGS = List.of(SecuritySettings.SSL_ENGINE_FACTORY_CLASS,
             SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, SecuritySettings.SECURITY_PROVIDERS);
@@ -72,7 +72,8 @@ final class SecurityPlugins {
                 .map(entry -> NamedClass.find(entry.module())).isPresent();
     }
 
-    /// Plug-ins are told all that was given, and the settings of security with their types and defaults.
+    /// Prepares the plug-ins' configuration: all given settings, plus the security settings with their parsed types and
+    /// defaults.
     SecurityPlugins(Settings settings) {
         this.settings = settings;
         this.values = Given.withObjects(settings.given());
@@ -103,14 +104,14 @@ final class SecurityPlugins {
                 try {
                     return factory.createClientSslEngine(to.host(), to.port(), nameCheck);
                 } catch (Throwable thrown) {
-                    // This class fails the handshake. Any other would fail the event loop.
+                    // An IllegalStateException fails only the handshake. Any other exception would fail the event loop.
                     throw new IllegalStateException(factory.getClass().getName() + " failed: " + thrown, thrown);
                 }
             }
         };
     }
 
-    /// Null if the mechanism is one of the client's own.
+    /// Returns the SASL mechanism of a security provider, or null if the mechanism is built in.
     Mechanism mechanism() {
         if (!hasProvidedMechanism(settings)) return null;
         String name = settings.get(SecuritySettings.SASL_MECHANISM);
@@ -178,8 +179,8 @@ final class SecurityPlugins {
                 : new BackgroundRenewal(tokens, world.web()::inBackground);
     }
 
-    /// Kafka's own handler with its own parts does what the engine does without it, which also takes tokens that are
-    /// no JWTs.
+    /// Returns whether this is Kafka's standard handler without customization. The engine's own token source is used
+    /// then, which does the same and also accepts tokens that are not JWTs.
     private boolean addsNothing(AuthenticateCallbackHandler handler, Jaas.Entry entry) {
         String ours = OAuthBearerLoginCallbackHandler.class.getPackageName();
         return handler.getClass() == OAuthBearerLoginCallbackHandler.class
@@ -190,7 +191,8 @@ final class SecurityPlugins {
                         .allMatch(part -> part == null || part.getPackageName().equals(ours));
     }
 
-    /// A class that is not there is passed over with a warning: our commands read the files of other programs.
+    /// Instantiates the class that a setting names, or returns null. A missing class only causes a warning, because
+    /// Moldau's commands are often given the configuration files of other programs.
     private <T> T named(Setting<String> setting, Class<T> kind) {
         String name = settings.find(setting).orElse("");
         if (name.isEmpty()) return null;

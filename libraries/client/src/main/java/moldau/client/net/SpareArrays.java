@@ -2,13 +2,13 @@ package moldau.client.net;
 
 import java.util.ArrayDeque;
 
-/// The arrays of large answers that have been read to their end, for the next ones: a new array has to be cleared, and
-/// comes from memory that no cache holds. Callable from any thread.
+/// A thread-safe pool of the buffers of large responses. Reuse is faster, because a new array has to be zeroed and is
+/// not in the CPU's caches.
 public final class SpareArrays {
     private static final int LARGE_BYTES = 64 << 10;
-    /// One is read, one waits and one is being filled.
+    /// Three buffers are enough: one is being read, one is queued and one is being filled.
     private static final int KEPT_MAX = 3;
-    /// After so many small answers in a row a reader has caught up, and its memory is given back.
+    /// After this many small responses in a row the consumer has caught up, and the pool is emptied.
     private static final int SMALL_ANSWERS_MAX = 32;
 
     private final ArrayDeque<byte[]> spare = new ArrayDeque<>();
@@ -27,11 +27,11 @@ public final class SpareArrays {
             each.remove();
             return array;
         }
-        // The next answer is about as large, seldom exactly.
+        // The extra room lets the array be reused for a slightly larger response.
         return new byte[bytes + bytes / 8];
     }
 
-    /// @param array that nobody reads any more
+    /// Returns an array to the pool. The caller must not read it afterwards.
     public synchronized void give(byte[] array) {
         assert !spare.contains(array) : "an array is given back twice";
         if (array.length < LARGE_BYTES) return;

@@ -54,8 +54,8 @@ public final class StoredBatches {
         this.topicId = topicId;
     }
 
-    /// Returns at least one whole batch that reaches `offset`, which has to be below the high watermark. It follows the
-    /// leader, and retries for the client's time for a call.
+    /// Returns at least one whole batch that reaches `offset`, which has to be below the high watermark. It follows
+    /// leader changes, and retries until the client's API timeout.
     ///
     /// @throws Refused with `OFFSET_OUT_OF_RANGE` if the records were deleted
     /// @throws PartitionLeader.TopicGone if the topic with the given id was deleted

@@ -19,17 +19,18 @@ import moldau.wire.message.SyncGroupRequest;
 /// On the event loop, except where a method says otherwise.
 final class WatchedLink {
     static final long NEVER = Long.MAX_VALUE;
-    /// No cluster replaces a silent broker sooner.
+    /// The shortest wait before a response is overdue. No cluster replaces an unresponsive broker sooner.
     static final long PATIENCE_NANOS_MIN = 1_000_000_000L;
     private static final long PATIENCE_NANOS_MAX = 5_000_000_000L;
-    /// A rebalance can take minutes, which is too long to wait for a silent coordinator. Most are over within this.
+    /// The expected duration of JoinGroup and SyncGroup. Most rebalances end within it, and the full rebalance timeout
+    /// would be too long to wait for an unresponsive coordinator.
     private static final int REBALANCE_MS = 3_000;
 
     final Endpoint at;
     final Link link;
     private final Clock clock;
     private final ArrayDeque<Call> unanswered = new ArrayDeque<>();
-    /// When the last response came, or the quota that it announced is over.
+    /// The time of the last response, or the end of its throttle time.
     private long freeNanos;
     /// When the first request failed since the last response; [#NEVER] if none has.
     private long brokenNanos = NEVER;
@@ -43,7 +44,7 @@ final class WatchedLink {
         this.freeNanos = clock.nowNanos();
     }
 
-    /// @param role null if the request is for this broker, whatever becomes of it
+    /// @param role why the request goes to this broker, or null if it is for this specific broker and never moves
     void ask(Request request, short versionMax, long timeoutMs, BrokerRole role, Link.Reply reply) {
         var call = new Call(request, role, reply);
         unanswered.addLast(call);
@@ -64,7 +65,8 @@ final class WatchedLink {
         overdueNanos = unanswered.isEmpty() ? NEVER : Saturating.plus(expectedNanos(), patienceNanos);
     }
 
-    /// When a broker that needs no time would answer the oldest request.
+    /// Returns when the oldest request's response is expected, allowing for throttling and long polling but not for
+    /// latency.
     long expectedNanos() {
         Call oldest = unanswered.getFirst();
         return Saturating.plus(Math.max(oldest.askedNanos, freeNanos), oldest.heldNanos);
@@ -90,19 +92,19 @@ final class WatchedLink {
         return link.mayConnect() || unanswered.isEmpty() ? NEVER : brokenNanos;
     }
 
-    /// The requests that are awaited from the broker in a role.
+    /// Returns the unanswered requests that are meant for a leader or coordinator, and so could go to another broker.
     List<Call> movable() {
         return unanswered.stream().filter(each -> each.role != null && !each.isGivenUp).toList();
     }
 
-    /// One request, until the link has told what became of it.
+    /// A request that waits for its response or failure.
     final class Call implements Link.Reply {
         final BrokerRole role;
         private final long askedNanos;
         private final long heldNanos;
         private final boolean bringsRecords;
         private final Link.Reply reply;
-        /// Whether the caller has been told of a failure, and so hears nothing more.
+        /// Whether [#giveUp] has failed the request, so that a late response is dropped.
         private boolean isGivenUp;
 
         private Call(Request request, BrokerRole role, Link.Reply reply) {
@@ -151,7 +153,8 @@ final class WatchedLink {
 
         @Override
         public boolean admits(int bytes) {
-            // A caller that limits its memory has none for records that it no longer wants.
+            // The response to an abandoned fetch is not read, because its records would not be charged to any memory
+            // budget.
             return isGivenUp ? !bringsRecords : reply.admits(bytes);
         }
     }

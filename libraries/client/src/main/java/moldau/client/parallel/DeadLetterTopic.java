@@ -18,18 +18,19 @@ import moldau.client.producer.ProducerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Where records go that have failed `attempts` times: their own bytes and headers, and headers that say whence and
-/// why, named as those of a share group's dead letters.
+/// The topic for records that have failed `attempts` times. A dead letter has the record's key, value and headers, plus
+/// headers for its origin and error, with the same names as in a share group's dead letters.
 record DeadLetterTopic(Producer<byte[], byte[]> producer, String name, int attempts) {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterTopic.class);
     private static final String HEADER = "__dlq.errors.";
-    /// An exception may quote the whole record, which would make the letter too large to be sent.
+    /// The error message is truncated, because it may quote the whole record and make the dead letter too large.
     private static final int MESSAGE_CHARS_MAX = 1000;
 
-    /// Returns when the broker has the letter. Its time is now, lest retention take an old record at once.
+    /// Writes a dead letter, and waits for its acknowledgement. It gets the current time as its timestamp, so that
+    /// retention does not delete an old record at once.
     ///
-    /// A record that just fitted into its own topic may not fit with the added headers. It is then sent with only the
-    /// headers that say where it came from, or with none of them. The record's own bytes are never cut.
+    /// If the added headers make the record too large, it is sent with only the headers for its origin, or with none of
+    /// them. The record's own bytes are never cut.
     void send(ConsumerRecord<byte[], byte[]> record, String group, Exception why)
             throws InterruptedException, ExecutionException {
         String message = why.toString();
@@ -62,15 +63,16 @@ record DeadLetterTopic(Producer<byte[], byte[]> producer, String name, int attem
         producer.send(letter).get();
     }
 
-    /// Whether sending the same letter again can succeed. Older brokers call a record corrupt that lacks the key which
-    /// a compacted topic needs.
+    /// Returns whether the failure is retriable. CORRUPT_MESSAGE is not, because older brokers return it for a record
+    /// without a key in a compacted topic.
     static boolean mayPass(Exception failure) {
         Throwable why = unwrapped(failure);
         return why instanceof RetriableException && !(why instanceof CorruptRecordException)
                 || why instanceof InterruptedException || why instanceof InterruptException;
     }
 
-    /// What stops the consumer when a letter can never be written. Its record stays uncommitted.
+    /// Returns the exception that stops the consumer when a dead letter cannot be written. The record stays
+    /// uncommitted.
     KafkaException refusal(ConsumerRecord<byte[], byte[]> record, Exception failure) {
         Throwable why = unwrapped(failure);
         return new KafkaException("The record at " + place(record) + " cannot be written to the dead-letter topic "

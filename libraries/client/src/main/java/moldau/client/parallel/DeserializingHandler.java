@@ -6,8 +6,8 @@ import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.consumer.ConsumerRecord;
 
-/// Gives the program's handler objects in the place of bytes. Each attempt gets its own, so that what one has changed
-/// reaches neither the next nor the dead letter.
+/// Deserializes a record for the program's handler. Each attempt deserializes a fresh copy, so that the handler's
+/// changes affect neither a retry nor the dead letter.
 record DeserializingHandler<K, V>(Deserializer<K> keys, Deserializer<V> values, RecordHandler<K, V> handler) {
     void handle(ConsumerRecord<byte[], byte[]> raw, int attempt) throws Exception {
         var headers = new RecordHeaders(raw.headers().toArray());
@@ -21,7 +21,7 @@ record DeserializingHandler<K, V>(Deserializer<K> keys, Deserializer<V> values, 
     private static <T> T read(Deserializer<T> deserializer, String topic, Headers headers, byte[] bytes) {
         if (bytes == null) return null;
         byte[] copy = bytes.clone();
-        // Deserializers are written for the one thread of a consumer.
+        // Deserializers need not be thread-safe, because an ordinary consumer calls them from one thread.
         synchronized (deserializer) {
             return deserializer.deserialize(topic, headers, copy);
         }

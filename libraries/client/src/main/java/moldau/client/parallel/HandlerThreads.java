@@ -14,11 +14,11 @@ import moldau.client.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs what the [WorkSchedule] lets start, each attempt on a virtual thread of its own. Whoever ends an attempt starts
-/// the next ones, so work never waits for a poll. The schedule is touched only under this object's lock.
+/// Runs the handler for the records that the [WorkSchedule] releases, each attempt on its own virtual thread. A
+/// finishing thread starts the next attempts, so work never waits for a poll. This object's lock guards the schedule.
 final class HandlerThreads {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerThreads.class);
-    /// When a database is away, thousands of records fail at once.
+    /// Warnings are rate-limited, because an outage of a database makes thousands of records fail at once.
     private static final long WARNING_INTERVAL_MS = 1000;
 
     private final WorkSchedule schedule;
@@ -48,7 +48,7 @@ final class HandlerThreads {
         return question.apply(schedule);
     }
 
-    /// Changes the schedule, and starts what may start then.
+    /// Applies a change to the schedule, and starts the records that are then ready.
     synchronized void tell(java.util.function.Consumer<WorkSchedule> news) {
         news.accept(schedule);
         startWhatMay();
@@ -75,7 +75,7 @@ final class HandlerThreads {
         try {
             ended(held, isDone);
         } catch (Throwable e) {
-            // The records behind this one would wait for ever.
+            // The consumer has to stop, or the records queued behind this one would wait for ever.
             fail(e);
         }
     }
@@ -124,7 +124,7 @@ final class HandlerThreads {
         startWhatMay();
     }
 
-    /// Starts nothing more of these partitions, and waits for what is running of them.
+    /// Starts no more records of these partitions, and waits for their running handlers.
     synchronized void drain(Collection<TopicPartition> leaving, Duration timeout) {
         schedule.halt(leaving);
         long deadlineMs = nowMs() + timeout.toMillis();
@@ -144,7 +144,7 @@ final class HandlerThreads {
         }
     }
 
-    /// Forgets these partitions, and interrupts what is running of them.
+    /// Forgets these partitions, and interrupts their running handlers.
     synchronized void drop(Set<TopicPartition> gone) {
         schedule.drop(gone);
         threads.forEach((held, thread) -> {
@@ -176,7 +176,7 @@ final class HandlerThreads {
         }
     }
 
-    /// The first thing that could not be got over; null if there was none.
+    /// Returns the first fatal error, or null.
     Throwable failure() {
         return failure;
     }

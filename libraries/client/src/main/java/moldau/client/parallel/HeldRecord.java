@@ -3,18 +3,19 @@ package moldau.client.parallel;
 import moldau.client.common.header.Header;
 import moldau.client.consumer.ConsumerRecord;
 
-/// A record between the poll that brought it and its end.
+/// A record that has been polled and is not finished yet.
 final class HeldRecord {
     final ConsumerRecord<byte[], byte[]> record;
-    /// Of the time for which its partition was assigned: a partition that comes back has another.
+    /// The progress of the record's partition. A partition that is revoked and assigned again gets a new object.
     final PartitionProgress progress;
-    /// Counts the records of all partitions as they came.
+    /// The record's number in the order of arrival, across all partitions.
     final long arrival;
     final long bytes;
     boolean isRunning;
     int failures;
     long retryAtMs;
-    /// Why the handler was given up on; null until then. From then on only the dead letter is tried.
+    /// The exception of the handler's last allowed attempt, or null before it. Once it is set, only the dead letter is
+    /// retried.
     Exception lastStraw;
 
     HeldRecord(ConsumerRecord<byte[], byte[]> record, PartitionProgress progress, long arrival) {

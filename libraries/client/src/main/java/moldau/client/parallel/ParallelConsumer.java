@@ -198,7 +198,8 @@ public final class ParallelConsumer implements AutoCloseable {
             return group == null ? "" : group.toString();
         }
 
-        /// Not public, because nothing tells of a given consumer whether it commits by itself.
+        /// Starts with a given consumer. This is not public, because there is no way to check that its auto-commit is
+        /// off.
         ParallelConsumer start(Consumer<byte[], byte[]> consumer, RecordHandler<K, V> handler) {
             var rules = new WorkRules(
                     order, concurrency, recordsMax, bytesMax, firstDelay.toMillis(), longestDelay.toMillis());
@@ -211,7 +212,8 @@ public final class ParallelConsumer implements AutoCloseable {
                 consumer.close();
                 throw e;
             }
-            // Handlers that compute could keep a virtual thread from polling until the group gives up on the member.
+            // The poller is a platform thread, because CPU-bound handlers could starve a virtual one beyond the poll
+            // timeout.
             return new ParallelConsumer(
                     handlers, Thread.ofPlatform().name("parallel-consumer-" + group()).daemon(false).start(poller));
         }

@@ -4,7 +4,7 @@ package moldau.client.parallel;
 record WorkRules(
         ProcessingOrder order, int concurrency, int recordsMax, long bytesMax, long firstDelayMs, long delayMsMax) {
 
-    /// How long a record waits that has failed so often.
+    /// Returns the retry delay after this many failures.
     long delayMs(int failures) {
         assert failures > 0;
         int doublings = failures - 1;

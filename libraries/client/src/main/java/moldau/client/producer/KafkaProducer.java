@@ -67,7 +67,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     private static final String VALUE_SERIALIZER = ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG;
     private static final String INTERCEPTORS = ProducerConfig.INTERCEPTOR_CLASSES_CONFIG;
     private static final int ANY = RecordMetadata.UNKNOWN_PARTITION;
-    /// The turn of a record that the engine has not admitted.
+    /// The placeholder for the transaction number until [ProducerEngine#admit] has returned one.
     private static final long NOT_ADMITTED = -1;
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
@@ -83,7 +83,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     private final ClientRegistry registry;
     private final ProducerMetrics metrics;
     private final TelemetryPush telemetry;
-    /// What is closed with the producer, the last made first.
+    /// The plug-ins and metrics to close with the producer, in reverse order of creation.
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
 
     public KafkaProducer(Map<String, Object> configs) {
@@ -109,7 +109,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
 
     private KafkaProducer(Given given, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
         String clientId = clientId(given);
-        // Plug-ins are told the name that the producer goes by, also if it is made up.
+        // Plug-ins are configured with the client id even if it was generated.
         given.values().put(ProducerConfig.CLIENT_ID_CONFIG, clientId);
         try {
             Settings settings = Settings.parse(ProducerSettings.TABLE,
@@ -161,7 +161,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         }
     }
 
-    /// @param ready what the program has made and configured itself; null for that of the setting
+    /// @param ready a serializer that the program has created and configured, or null to create it from the setting
     private <T> Serializer<T> serializer(Serializer<T> ready, Given given, String setting) {
         @SuppressWarnings("unchecked")
         Serializer<T> serializer = ready != null ? ready : (Serializer<T>) given.one(setting, Serializer.class);
@@ -221,8 +221,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         long turn = NOT_ADMITTED;
         try {
             turn = engine.admit();
-            // First, so that a record that fails here is untouched and can be sent again, and so that a serializer
-            // that listens for the cluster has heard of it.
+            // Metadata comes before serialization, so that a record that fails here is unchanged and can be sent again,
+            // and so that a serializer that is a ClusterResourceListener knows the cluster id.
             long waitedMs = engine.awaitTopic(topic, partition);
             byte[] key = bytes(keySerializer, topic, headers, sent.key(), "key");
             byte[] value = bytes(valueSerializer, topic, headers, sent.value(), "value");
@@ -246,7 +246,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return pending;
     }
 
-    /// The transaction hears of it first, then the program.
+    /// Reports a failed send to the transaction first, and only then to the program.
     private void notSent(long turn, Pending pending, Exception why) {
         metrics.refused(why instanceof BufferExhaustedException);
         if (why instanceof ApiException failure) {
@@ -425,7 +425,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         }
     }
 
-    /// @return what the first one threw that failed; null if none did
+    /// Closes all plug-ins, and returns the first exception or null.
     private Throwable closeParts() {
         Throwable first = null;
         while (!parts.isEmpty()) {

@@ -62,7 +62,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
     private boolean sentOffsets;
     private long commits;
 
-    /// A record that nobody has been told of.
+    /// A send that has not been completed yet.
     private record Open(Pending pending, TopicPartition partition, long offset) {
         void complete() {
             pending.written(partition, offset, -1);

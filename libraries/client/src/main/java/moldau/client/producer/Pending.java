@@ -11,11 +11,11 @@ import moldau.client.common.header.Headers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A record that was sent, until it is known what became of it, and afterwards. One object for each record,
-/// which takes no lock unless somebody waits for it.
+/// The future of one send, which also runs its interceptors and callback. It is a single object per record, and takes
+/// no lock unless a thread waits for it.
 final class Pending implements Future<RecordMetadata>, Receipt {
     private static final Logger LOG = LoggerFactory.getLogger(Pending.class);
-    /// What a field has to begin with: to write a volatile one costs.
+    /// The initial state is 0, the field's default, which saves a volatile write per record.
     private static final int OPEN = 0;
     private static final int WRITTEN = 1;
     private static final int FAILED = 2;
@@ -24,7 +24,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private final int wanted;
     private final Callback callback;
     private final Interceptors<?, ?> interceptors;
-    /// Null unless interceptors need them: every object that waits for the broker is copied by young collections.
+    /// The record's headers, kept only if there are interceptors, because young collections copy every object of an
+    /// in-flight record.
     private final Headers headers;
     private int keySize = -1;
     private int valueSize = -1;
@@ -32,13 +33,13 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private long offset = -1;
     private long timestampMs = -1;
     private Exception why;
-    /// Written after all of the above, read before it.
+    /// Publishes the result fields above: it is written after them and read before them.
     private volatile int state;
     private volatile boolean isAwaited;
 
-    /// @param wanted the partition that it is meant for, for those who hear that it did not
-    /// @param callback null for none
-    /// @param interceptors null for none
+    /// @param wanted the partition that the record names, which is reported if the send fails
+    /// @param callback may be null
+    /// @param interceptors may be null
     Pending(String topic, int wanted, Callback callback, Interceptors<?, ?> interceptors, Headers headers) {
         this.topic = topic;
         this.wanted = wanted;
@@ -47,7 +48,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         this.headers = interceptors == null ? null : headers;
     }
 
-    /// @param keySize -1 for no key, and so for the value
+    /// Sets the serialized sizes, which are -1 for a null key or value.
     void sized(int keySize, int valueSize) {
         this.keySize = keySize;
         this.valueSize = valueSize;
@@ -55,7 +56,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     @Override
     public void written(TopicPartition partition, long offset, long timestampMs) {
-        // A producer that ran out of memory while it told this record tells it again.
+        // A producer that ran out of memory while it completed this record may complete it a second time.
         if (isDone()) return;
         this.partition = partition;
         this.offset = offset;
@@ -68,13 +69,13 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         if (!isDone()) failed(Translation.of(why));
     }
 
-    /// @param why as the program is to see it
+    /// Fails the send with an exception of Kafka's API.
     void failed(RuntimeException why) {
         note(why);
         tell(FAILED);
     }
 
-    /// `send` throws, so the callback is not called; but interceptors have seen the record, and hear of its end.
+    /// Notifies only the interceptors of an exception that `send` throws. The callback is not called.
     void thrown(Exception why) {
         note(why);
         if (interceptors != null) interceptors.told(metadata(), why, headers);
@@ -86,13 +87,14 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         sized(-1, -1);
     }
 
-    /// Callbacks come before those who wait, as a program that got the future's result may end.
+    /// Runs the interceptors and the callback before it completes the future, because a program may exit once it has
+    /// the result.
     private void tell(int outcome) {
         RecordMetadata metadata = interceptors == null && callback == null ? null : metadata();
         try {
             if (interceptors != null) interceptors.told(metadata, why, headers);
         } finally {
-            // Also after an Error of an interceptor, which goes on to fail the producer.
+            // The callback runs even after an interceptor's Error, which then fails the producer.
             callBack(metadata, outcome);
         }
     }
@@ -101,8 +103,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         try {
             if (callback != null) callback.onCompletion(metadata, why);
         } catch (Exception | AssertionError e) {
-            // It is nobody's business but the program's: the records behind this one have callbacks, too. Any other
-            // Error says that the JVM or the class path is broken, and fails the producer.
+            // The exception is only logged, so that the callbacks of later records still run. Any other Error means
+            // that the JVM or the class path is broken, and fails the producer.
             LOG.error("The callback of a record for {} failed", partition, e);
         } finally {
             state = outcome;
@@ -161,7 +163,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         return state != OPEN;
     }
 
-    /// A record that was sent cannot be called back.
+    /// Returns false, because a send cannot be cancelled.
     @Override
     public boolean cancel(boolean mayInterruptIfRunning) {
         return false;

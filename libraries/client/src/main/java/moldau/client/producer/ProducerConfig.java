@@ -93,7 +93,7 @@ public final class ProducerConfig extends AbstractConfig {
 
     private static final ConfigDef DEFINITION = TableDefinitions.of(
             ProducerSettings.TABLE, ProducerSettings.KEY_SERIALIZER, ProducerSettings.VALUE_SERIALIZER);
-    /// Brokers remember so many batches of a producer.
+    /// The number of batches per producer and partition that brokers remember to detect duplicates.
     private static final int IDEMPOTENT_IN_FLIGHT_MAX = 5;
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
@@ -139,7 +139,7 @@ public final class ProducerConfig extends AbstractConfig {
         return changes;
     }
 
-    /// Idempotence that is only the default gives way to settings that rule it out.
+    /// Returns whether idempotence is on. Unless it is set explicitly, conflicting `acks` or `retries` turn it off.
     private boolean isIdempotent(String acks) {
         if (!getBoolean(ENABLE_IDEMPOTENCE_CONFIG)) return false;
         boolean isPossible = getInt(RETRIES_CONFIG) > 0 && acks.equals("-1");

@@ -18,7 +18,7 @@ final class ProducerFailures {
     private ProducerFailures() {
     }
 
-    /// @param thrown by the engine, before a record was in a batch or while a topic was asked for
+    /// Converts a failure that occurred before a record reached a batch, such as in a metadata lookup.
     static KafkaException ofLookup(RuntimeException thrown) {
         KafkaException why = Translation.of(thrown);
         boolean wasWaitedFor = thrown instanceof Refused refused && Errors.retriable(refused.code());
@@ -39,7 +39,7 @@ final class ProducerFailures {
                     + " group; abort the transaction and poll again: " + refused.getMessage());
         }
         KafkaException why = Translation.of(thrown);
-        // From a transaction's call a time-out means "call me again", which would not help here.
+        // A retriable exception would make the program repeat the call, but this transaction has to be aborted.
         return why instanceof RetriableException ? new TransactionAbortableException(why.getMessage(), why) : why;
     }
 

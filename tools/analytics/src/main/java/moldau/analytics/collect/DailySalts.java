@@ -73,7 +73,7 @@ public final class DailySalts {
         try {
             SecretFile.create(file, salt);
         } catch (FileAlreadyExistsException _) {
-            // An import that shares the directory was faster, and its salt counts.
+            // An import that shares the directory has created the file first, so its salt is used.
         }
     }
 

@@ -19,7 +19,8 @@ public final class EventSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventSender.class);
     private static final Map<String, String> DEFAULTS = Map.of("client.id", "analytics-collector", "linger.ms", "10",
             "delivery.timeout.ms", Long.toString(Duration.ofHours(1).toMillis()), "max.block.ms", "5000",
-            // A producer that has forgotten the topic during a quiet night could buffer nothing during an outage.
+            // Metadata is kept while idle, because a producer without the topic's metadata cannot buffer records during
+            // an outage.
             "metadata.max.idle.ms", Long.toString(Duration.ofDays(365).toMillis()));
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long LOG_INTERVAL_MS = 10_000;
@@ -37,7 +38,8 @@ public final class EventSender implements AutoCloseable {
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
     private volatile long loggedAtMs;
-    /// One page view at a time is watched. A partition that takes none soon has the watched one.
+    /// One pending send, sampled to detect stalls. It is replaced only when it completes, so it soon rests on a stalled
+    /// partition.
     private volatile Sample watched = new Sample(CompletableFuture.completedFuture(null), 0);
     /// Null if the last page view was written.
     private volatile Failure lastFailure;

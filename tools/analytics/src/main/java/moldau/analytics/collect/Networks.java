@@ -16,8 +16,8 @@ final class Networks {
     private final List<Network> networks;
 
     /// @param networks addresses, or networks such as `10.0.0.0/8`
-    /// @param what one of them is, for the message
-    /// @throws IllegalArgumentException if one is neither
+    /// @param what describes an entry in error messages, such as "a trusted proxy"
+    /// @throws IllegalArgumentException if an entry is neither an address nor a network
     Networks(List<String> networks, String what) {
         this.networks = networks.stream().map(each -> network(each, what)).toList();
     }

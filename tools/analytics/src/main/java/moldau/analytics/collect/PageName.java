@@ -2,7 +2,7 @@ package moldau.analytics.collect;
 
 import java.util.regex.Pattern;
 
-/// Takes secrets and personal data out of a path, as far as their form or their place gives them away.
+/// Removes secrets and personal data from a URL path, where their format or position identifies them.
 final class PageName {
     private static final String HIDDEN = "(hidden)";
     /// A session id as servlet containers append it.
@@ -11,10 +11,10 @@ final class PageName {
     private static final Pattern MAIL_ADDRESS = Pattern.compile("[\\w.+-]++@\\p{Alpha}[\\w.-]*\\.\\p{Alpha}{2,}");
     private static final String TOKEN_WORDS = "reset|password|forgot|recover|recovery|token|verify|verification|confirm"
             + "|confirmation|activate|activation|invite|invitation|magic|log[-_]?in|sign[-_]?in|auth|unsubscribe";
-    /// Such as `login`, `password_resets`, `resetPassword` and `magic-link`.
+    /// Matches path segments that a secret token tends to follow, such as `login`, `password_resets` and `magic-link`.
     private static final Pattern BEFORE_TOKEN = Pattern.compile(
             "(?i)(?:[a-z]+[-_]){0,2}(?:(?:" + TOKEN_WORDS + ")s?){1,2}(?:link|email|account|(?:[-_][a-z]+){1,2})?");
-    /// Words with hyphens between them are the title of an article, but a UUID can begin like one.
+    /// Matches a UUID or a long random string. Hyphenated words, such as an article's slug, do not match.
     private static final Pattern TOKEN = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
             + "|(?![a-z]+\\d?-[a-z]+-)(?=.*[\\dA-Z])[\\w.=:+~-]{16,}");
 

@@ -9,7 +9,8 @@ import moldau.analytics.count.PagePattern;
 /// What a site's owner decides about pages: which query parameters tell them apart, and which requests do not count.
 public final class PageRules {
     public static final PageRules DEFAULT = new PageRules(List.of(), List.of(), List.of());
-    /// WordPress names its posts and pages by these. They count only with a number, which holds nothing personal.
+    /// The query parameters that identify WordPress posts and pages. They are kept only if numeric, so they hold no
+    /// personal data.
     private static final List<String> NUMBERED = List.of("p", "page_id");
 
     private final List<String> parameters;

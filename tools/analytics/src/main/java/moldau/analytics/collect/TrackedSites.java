@@ -29,8 +29,8 @@ public record TrackedSites(List<String> names, boolean acceptsAnyHost) {
                 .orElse(acceptsAnyHost ? names.getFirst() : null);
     }
 
-    /// Returns the site that a program means, which may write its name in any form that [#name] accepts, or name a
-    /// subdomain. Any other text stays as it is, because its site may be added later.
+    /// Maps the site that a record names to a tracked site. It accepts subdomains and every form that [#name] accepts.
+    /// Any other text is returned unchanged, because its site may be added later.
     public String meantBy(String written) {
         if (names.contains(written)) return written;
         try {

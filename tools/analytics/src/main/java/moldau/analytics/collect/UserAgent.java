@@ -22,7 +22,7 @@ public record UserAgent(String device, String browser, String system, boolean is
             "ipad", "iOS", "cros ", "ChromeOS", "mac os x", "macOS", "linux", "Linux");
 
     public static UserAgent parse(String header) {
-        // Cubot makes phones.
+        // Cubot is a phone brand, which must not match the word "bot".
         String text = header.toLowerCase(Locale.ROOT).replace("cubot", "");
         boolean isBrowser = text.startsWith("mozilla/") || text.startsWith("opera/");
         if (!isBrowser || BOT_WORDS.stream().anyMatch(text::contains)) return new UserAgent("", "", "", true);

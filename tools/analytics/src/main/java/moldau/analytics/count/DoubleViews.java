@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 /// come first. A log that is imported days later has other ids for the same visitors, because their salt is gone, so
 /// any line of the same kind of browser counts next. The order in which the page views arrived does not matter.
 final class DoubleViews {
-    /// A page takes a while to load before its script reports, and the web server has a clock of its own.
+    /// The largest time difference between a log line and the script's report of one page view. It allows for loading
+    /// time and clock skew.
     static final long APART_MS_MAX = 30_000;
 
     private record Seen(String visitor, PageView view) {}
@@ -33,7 +34,7 @@ final class DoubleViews {
         unpaired.sort(Comparator.comparingLong(each -> each.view.atMs()));
         Set<PageView> paired = Collections.newSetFromMap(new IdentityHashMap<>());
         pair(unpaired, paired, each -> List.of(each.view.page(), each.visitor));
-        // Whoever has the same id in both has nothing more in common with other visitors.
+        // A visitor who has the same id in the log and in the script's reports is not matched with other visitors.
         Set<String> known = unpaired.stream().filter(each -> paired.contains(each.view)).map(Seen::visitor)
                 .collect(Collectors.toSet());
         unpaired.removeIf(each -> known.contains(each.visitor));
@@ -46,8 +47,10 @@ final class DoubleViews {
         for (List<PageView> each : visitors.values()) each.removeIf(view -> view.isFromLog() && paired.contains(view));
     }
 
+    /// Pairs log lines with the script's reports, and adds both to `paired`.
+    ///
     /// @param views in order of time
-    /// @param alike gives equal keys for page views that may be one
+    /// @param alike returns equal keys for page views that may be duplicates
     private static void pair(List<Seen> views, Set<PageView> paired, Function<Seen, Object> alike) {
         var waiting = new HashMap<Object, ArrayDeque<PageView>>();
         for (Seen each : views) {

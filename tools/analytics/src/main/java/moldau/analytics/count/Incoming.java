@@ -8,7 +8,7 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// A record of the input topic after parsing: a page view, or a dead letter that says why it is none.
+/// A parsed record of the input topic: a page view, or a dead letter that says why the record is invalid.
 ///
 /// @param view null for a dead letter
 /// @param deadLetter JSON with the reason and the start of the record; null for a page view

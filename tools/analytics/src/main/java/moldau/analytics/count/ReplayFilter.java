@@ -41,7 +41,7 @@ final class ReplayFilter<K, V> implements FixedKeyProcessor<K, V, V> {
     public void process(FixedKeyRecord<K, V> record) {
         long offset = context.recordMetadata().orElseThrow().offset();
         Long newestMs = position.get(NEWEST_TIMESTAMP);
-        // A topic that was created again has old offsets too, but its records are newer.
+        // A recreated topic reuses old offsets, so a record with a newer timestamp is never treated as a replay.
         if (newestMs == null || record.timestamp() > newestMs) position.put(NEWEST_TIMESTAMP, record.timestamp());
         else if (offset <= position.get(LAST_OFFSET)) return;
         position.put(LAST_OFFSET, offset);

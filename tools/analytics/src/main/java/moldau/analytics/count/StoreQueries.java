@@ -85,7 +85,8 @@ public final class StoreQueries {
         return day(fromMs).minusDays(1).datesUntil(day(Math.max(fromMs, toMs)).plusDays(2)).toList();
     }
 
-    /// The same for one of those days. No visitor belongs to two days, so days can be read in parallel.
+    /// Calls `to` with the visitors of one day who overlap the period. No visitor belongs to two days, so days can be
+    /// read in parallel.
     public void forEachVisitor(
             String site, LocalDate day, long fromMs, long toMs, BiConsumer<String, List<PageView>> to) {
         List<VisitorDay> visitors =
@@ -151,7 +152,7 @@ public final class StoreQueries {
     private record VisitorDay(String visitor, List<Trail> parts) {
         /// In order of time.
         List<PageView> views(String site) {
-            // The part that still grows sorts first, but its page views arrived last.
+            // The trail's unfinished part has the lowest key but the newest page views, so the full parts go before it.
             List<PageView> views = parts.getFirst().views(site);
             if (parts.size() > 1) {
                 var earlier = new ArrayList<PageView>();

@@ -54,12 +54,13 @@ final class TrailRecorder implements Processor<String, PageView, Void, Void> {
         List<PageView> views = trail == null || trail.isFull() ? new ArrayList<>() : trail.views(view.site());
         views.add(view);
         trails.put(key, Trail.of(views));
-        // The offset gives a full part a key of its own, next to the part that still grows.
+        // A full part of the trail moves to a key of its own, made unique by the record's offset.
         if (trail != null && trail.isFull()) {
             trails.put(key + HexFormat.of().toHexDigits(context.recordMetadata().orElseThrow().offset()), trail);
         }
 
-        // One time from a wrong clock, or in seconds, would turn all days before counting began into days of no visits.
+        // A timestamp older than the retention does not move the start of the data. One from a wrong clock would make
+        // all days before counting began show zero visits instead of no data.
         if (view.atMs() < context.currentSystemTimeMs() - program.retention().apply(view.site()).toMillis()) return;
         Long firstMs = firstSeen.get(view.site());
         if (firstMs == null || view.atMs() < firstMs) firstSeen.put(view.site(), view.atMs());

@@ -36,7 +36,7 @@ public final class AnalyticsDemo implements AutoCloseable {
     static final String SHOP = "outdoor.example";
     static final String JOURNAL = "hiking-journal.example";
 
-    /// How many times a second visitors take a turn.
+    /// How many times per second page views are generated.
     private static final int TURNS = 20;
     private static final Duration RETENTION = Duration.ofDays(760);
     /// The shop is far busier than a real one, so it keeps only so many page views, and at most two hours of them.
@@ -102,7 +102,7 @@ public final class AnalyticsDemo implements AutoCloseable {
                 List.of(sender.problem(System.currentTimeMillis())))).answerOn(routes::get);
     }
 
-    /// Of the page that shows it.
+    /// Returns the URL of the dashboard.
     public String address() {
         return console.address() + "/analytics";
     }
@@ -121,7 +121,7 @@ public final class AnalyticsDemo implements AutoCloseable {
             crowd.browse(count, sender::send);
             readers.readUntil(System.currentTimeMillis(), sender::send);
             next += turn;
-            // Who fell far behind does not try to catch up.
+            // If the generator is more than a second behind, it does not try to catch up.
             if (next < System.nanoTime() - TimeUnit.SECONDS.toNanos(1)) next = System.nanoTime();
             for (long left = next - System.nanoTime(); left > 0; left = next - System.nanoTime()) {
                 LockSupport.parkNanos(left);
@@ -129,7 +129,7 @@ public final class AnalyticsDemo implements AutoCloseable {
         }
     }
 
-    /// Sends no more visitors; the page stays.
+    /// Stops generating page views. The dashboard keeps running.
     public void endVisits() {
         isOver = true;
     }

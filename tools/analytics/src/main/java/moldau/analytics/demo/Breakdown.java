@@ -8,9 +8,8 @@ import java.util.Map;
 import java.util.function.IntToLongFunction;
 import tools.jackson.core.JsonGenerator;
 
-/// The page views of a span of time and of the span before it, as far as they pass a filter: over time, and by page,
-/// source, country and device. The list of a facet is not narrowed by the choice in that facet, so that another row of
-/// it can be chosen.
+/// Counts the filtered page views of a period and the previous period: over time, and by page, source, country and
+/// device. A facet's list ignores the filter on that facet, so that the user can select another row.
 final class Breakdown {
     private static final int ROWS = 7;
     static final long STEP_MS = 10_000;
@@ -19,7 +18,7 @@ final class Breakdown {
     private static final class Count {
         long within;
         long before;
-        /// Of the window that is not over. It is shown, but compared with nothing.
+        /// The count of the current, unfinished window. It is shown, but left out of comparisons.
         long open;
 
         long shown() {
@@ -30,7 +29,7 @@ final class Breakdown {
     private final long fromMs;
     private final int windows;
     private final List<String> filter;
-    /// Those of the span before, then those of the span.
+    /// The page views per window, for the previous period and then for the selected one.
     private final long[] views;
     private final long[] orders;
     private final Count total = new Count();
@@ -39,8 +38,8 @@ final class Breakdown {
     private long sinceMs;
     private int present;
 
-    /// @param filter for each of [ViewKind#FACETS] what is chosen; empty for all
-    /// @param sinceMs from when on a window without a count had no views
+    /// @param filter the selected value for each of [ViewKind#FACETS]; empty for all
+    /// @param sinceMs the start of the data, before which an empty window is unknown instead of zero
     Breakdown(long fromMs, long toMs, List<String> filter, long sinceMs) {
         assert fromMs % STEP_MS == 0 && toMs % STEP_MS == 0 && fromMs < toMs : "a span is of whole windows";
         this.fromMs = fromMs;
@@ -54,12 +53,12 @@ final class Breakdown {
         }
     }
 
-    /// Where the span before begins.
+    /// Returns the start of the previous period.
     long firstMs() {
         return fromMs - windows * STEP_MS;
     }
 
-    /// @param except a facet whose choice does not count; -1 for none
+    /// @param except the index of a facet whose filter is ignored; -1 for none
     private boolean passes(ViewKind kind, int except) {
         for (int i = 0; i < filter.size(); i++) {
             if (i != except && !filter.get(i).isEmpty() && !filter.get(i).equals(kind.facets().get(i))) return false;
@@ -67,7 +66,8 @@ final class Breakdown {
         return true;
     }
 
-    /// @param startMs of a window from [#firstMs] on; one after the span is taken for the open one
+    /// @param startMs the window's start, at or after [#firstMs]; a window after the period counts as the unfinished
+    ///     one
     void add(long startMs, ViewKind kind, long count) {
         int window = (int) ((startMs - firstMs()) / STEP_MS);
         sinceMs = Math.min(sinceMs, startMs);
@@ -89,7 +89,7 @@ final class Breakdown {
         else to.open += count;
     }
 
-    /// @param last what somebody did last who is on the site now
+    /// Counts a current visitor, if that visitor's last page view passes the filter.
     void addVisitor(ViewKind last) {
         if (passes(last, -1)) present++;
     }
@@ -109,7 +109,7 @@ final class Breakdown {
                     .comparingLong((Map.Entry<String, Count> each) -> -each.getValue().shown())
                     .thenComparing(Map.Entry::getKey);
             json.writeArrayPropertyStart(ViewKind.FACETS.get(i));
-            // The row that is chosen stays, however small, or it could not be let go.
+            // The selected row is always listed, however small, so that the user can deselect it.
             rows.get(i).entrySet().stream().filter(each -> each.getValue().shown() > 0 || each.getKey().equals(chosen))
                     .sorted(Comparator.comparing((Map.Entry<String, Count> each) -> !each.getKey().equals(chosen))
                             .thenComparing(largest))
@@ -134,7 +134,7 @@ final class Breakdown {
         json.writeEndArray();
     }
 
-    /// A span of which a part was not counted is compared with nothing.
+    /// Writes one row. The change is left out unless the data covers the whole previous period.
     private void row(JsonGenerator json, String name, Count count) {
         json.writeStartObject();
         json.writeStringProperty("name", name);

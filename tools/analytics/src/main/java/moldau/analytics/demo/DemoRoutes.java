@@ -103,7 +103,7 @@ final class DemoRoutes {
         return count;
     }
 
-    /// Worked out once a second, however many pages look.
+    /// Returns the demo's status as JSON. It is cached briefly, so that all open dashboards share one computation.
     private synchronized String news() {
         long now = System.currentTimeMillis();
         if (now - toldAtMs < 500) return news;

@@ -27,7 +27,7 @@ final class EarlierDemo {
         List<String> obsolete = INTERNAL_TOPICS.stream().map(name -> APPLICATION + "-" + name)
                 .filter(existing::contains).toList();
         if (obsolete.isEmpty()) return;
-        // The topics go last, so that a start that is interrupted here is repeated.
+        // The topics are deleted last, so that the next start repeats an interrupted cleanup.
         deleteGroup(admin);
         obsolete.forEach(admin::deleteTopic);
     }

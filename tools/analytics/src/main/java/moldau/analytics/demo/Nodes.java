@@ -4,7 +4,7 @@ import java.util.List;
 
 /// Nodes of a cluster on this machine that may be stopped to see what happens.
 public interface Nodes {
-    /// None: the cluster is not ours to play with.
+    /// No nodes, for a cluster that the demo does not control.
     Nodes NONE = new Nodes() {
         @Override
         public List<Node> all() {

@@ -4,10 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.LongSupplier;
 
-/// How many views were sent, and how many had been sent a while ago: what is older than that and not
-/// counted is lost. Kept by the sending end, which knows nothing of who counts.
+/// Tracks how many page views have been sent, independently of the Streams program. One that was sent some time ago and
+/// is still not counted shows as missing.
 final class Sent {
-    /// As long as a fail-over and a commit take at the most.
+    /// The time allowed for a page view to be counted, which covers a failover and a commit.
     private static final long ON_THE_WAY_MS = 15_000;
 
     private record Moment(long atMs, long count) {}
@@ -24,7 +24,7 @@ final class Sent {
         return count.getAsLong();
     }
 
-    /// What must have arrived by now. Called about once a second.
+    /// Returns how many page views should have been counted by now. It is called about once a second.
     synchronized long due(long nowMs) {
         moments.add(new Moment(nowMs, count.getAsLong()));
         while (moments.getFirst().atMs <= nowMs - ON_THE_WAY_MS) due = moments.removeFirst().count;

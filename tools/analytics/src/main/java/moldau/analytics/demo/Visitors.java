@@ -45,7 +45,7 @@ final class Visitors {
             boolean buys = step >= 0 || !isBot && chance.nextInt(25) == 0;
             if (!buys) return view(any(chance, PAGES), "", 0);
             if (chance.nextInt(100) >= GO_ON[step + 1]) {
-                // Who thinks better of it looks at one more page and goes.
+                // A visitor who abandons the purchase views one more page and leaves.
                 viewsLeft = 0;
                 return view(any(chance, PAGES), "", 0);
             }
@@ -69,7 +69,7 @@ final class Visitors {
         chance = new Random(seed);
     }
 
-    /// Makes `count` views; many visitors take turns, so that each has time to read.
+    /// Generates `count` page views. They are spread over many visitors, so that each pauses between pages.
     void browse(int count, BiConsumer<String, PageView> seen) {
         int crowd = Math.max(50, count * 200);
         for (int i = 0; i < count; i++) {

@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.zip.CRC32C;
 import moldau.analytics.logs.LineInput.Line;
 
-/// A line by which a log is told from another that begins alike. Each of its first lines is one, and then a log has
-/// one each time that its length has doubled.
+/// The fingerprint of a line, which distinguishes logs that begin alike. One is stored for each of a log's first lines,
+/// and then whenever the line count has doubled.
 ///
 /// @param check only 16 bits of the line's checksum, which are too few to recover an address from
-/// @param request a checksum that leaves the addresses out, and so also fits a copy in which they are masked
+/// @param request a checksum without the addresses, which also matches a copy in which they are masked
 record Landmark(long offset, long number, long check, long request) {
     static final long NO_REQUEST = -1;
     static final int EVERY_LINE_UNTIL = 32;

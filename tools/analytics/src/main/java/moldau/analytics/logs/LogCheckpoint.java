@@ -23,7 +23,7 @@ import moldau.wire.Errors;
 ///
 /// Page views wait in memory until the commit, so that no transaction is open while a slow input is read.
 final class LogCheckpoint implements AutoCloseable {
-    /// The last line that was read, and some of those before it.
+    /// A log's committed position: the last imported line, and the fingerprints of some earlier lines.
     record Mark(long offset, long number, long checksum, List<Landmark> landmarks) {
         static Mark parse(String text) {
             String[] parts = text.split(" ");
@@ -42,7 +42,8 @@ final class LogCheckpoint implements AutoCloseable {
             return Stream.concat(landmarks.stream(), Stream.of(last)).toList();
         }
 
-        /// The last line may have come from a copy that was cut within its last fields.
+        /// Returns whether a line matches its fingerprint. For the last imported line a prefix is enough, because it
+        /// may have come from a truncated copy.
         boolean matches(Landmark landmark, LineInput.Line line) {
             return landmark.matches(line) || landmark.number() == number && line.beginsWith(checksum);
         }
@@ -79,7 +80,7 @@ final class LogCheckpoint implements AutoCloseable {
         settings.put("transactional.id", target.positions() + "-" + log);
         producer = Producer.open(settings);
         try {
-            // This ends what an earlier reader left open, so the position that is read next is final.
+            // This ends an earlier importer's open transaction, so the position that is read next is final.
             producer.initTransactions();
             mark = LogPositions.read(target, log).get(log);
         } catch (RuntimeException e) {
@@ -99,7 +100,7 @@ final class LogCheckpoint implements AutoCloseable {
         waitingBytes += value.length;
     }
 
-    /// Keeps a line that was read as a landmark, if one is due.
+    /// Stores the line's fingerprint if it is one of the first lines, or the line count has doubled since the last one.
     void pass(LineInput.Line line) {
         boolean isDue = landmarks.isEmpty() || line.number() <= Landmark.EVERY_LINE_UNTIL
                 || line.number() >= 2 * landmarks.getLast().number();

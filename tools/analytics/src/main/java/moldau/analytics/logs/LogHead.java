@@ -12,21 +12,23 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.analytics.logs.LineInput.Line;
 
-/// The first lines of a log, by which it is told from the logs that were imported. They are kept in memory, because a
-/// pipe cannot be read twice.
+/// The first lines of a log, which identify it among the imported logs. They are kept in memory, because a pipe cannot
+/// be read twice.
 final class LogHead {
     private static final int LINES_MAX = 1_024;
     private static final int CHARS_MAX = 2 << 20;
     /// A file with no request among so many lines is not an access log.
     private static final int LEADING_LINES_MAX = 100;
-    /// Two servers get the same health checks, but not so many of the same requests by people.
+    /// A log that shares this many non-bot requests with an imported log is a copy. Different servers share only health
+    /// checks.
     private static final int SHARED_REQUESTS_MAX = 8;
-    /// Fewer are enough once two logs have differed.
+    /// After the first differing line, this many shared requests are enough to mark a copy.
     private static final int SHARED_LATER_REQUESTS_MAX = 3;
-    /// Health checks from different addresses can reach two servers in the same seconds, but ask for fewer pages.
+    /// A log whose requests match an imported log's for this many pages, ignoring addresses, is a copy. Simultaneous
+    /// health checks of two servers request fewer pages.
     private static final int SHARED_PAGES_MAX = 3;
 
-    /// By their numbers, without the blank ones.
+    /// The non-blank lines, by line number.
     private final TreeMap<Long, Line> lines = new TreeMap<>();
     private Line firstRequest;
 
@@ -78,7 +80,7 @@ final class LogHead {
     /// @param site counts if the request names no host, because the logs of two sites can begin with one health check
     String digest(String site) {
         AccessLogLine line = firstRequest();
-        // The digest is stored, and there are few enough addresses to try them all.
+        // IP addresses are left out, because the digest is stored and they could be recovered from it by brute force.
         String text = firstRequest.text().strip().replace(line.address(), "");
         for (String each : line.forwardedFor()) text = text.replace(each, "");
         try {
@@ -89,10 +91,10 @@ final class LogHead {
         }
     }
 
-    /// Whether these lines are not those of an imported log that has the same first request.
+    /// Returns whether this is a different log from an imported one with the same first request.
     ///
-    /// @param mark null if no such log was imported
-    /// @throws IOException if they are an edited copy of it, which would count twice as a new log
+    /// @param mark the imported log's position, or null if there is none
+    /// @throws IOException if this is an edited copy of that log, which would be counted twice
     boolean differsFrom(LogCheckpoint.Mark mark) throws IOException {
         if (mark == null) return false;
         for (Landmark each : mark.withLastLine()) {
@@ -121,7 +123,8 @@ final class LogHead {
                 || sharedLater > 0 && sharedLater >= Math.min(later.size(), SHARED_LATER_REQUESTS_MAX);
     }
 
-    /// Many sites mask the addresses in a log when they rotate it, which changes every line.
+    /// Returns whether this is the imported log with masked addresses. Many sites mask them on rotation, which changes
+    /// every line.
     private boolean hasOtherAddresses(LogCheckpoint.Mark mark) {
         Set<Long> known = mark.landmarks().stream().map(Landmark::request).collect(Collectors.toSet());
         return lines.values().stream().filter(each -> isByPerson(each) && known.contains(Landmark.of(each).request()))

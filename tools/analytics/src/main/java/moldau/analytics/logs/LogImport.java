@@ -38,7 +38,7 @@ public final class LogImport implements AutoCloseable {
     private final Target target;
     private final Source source;
     private LogCheckpoint checkpoint;
-    /// Of the log that the checkpoint belongs to.
+    /// The digest of the log that the open checkpoint belongs to.
     private String digest = "";
 
     public LogImport(Target target, Source source) {
@@ -105,7 +105,7 @@ public final class LogImport implements AutoCloseable {
         String found = head.digest(source.site);
         if (found.equals(digest) && !head.differsFrom(checkpoint.mark())) return;
         close();
-        // Opening a checkpoint fences its reader, so those of other logs are only looked at.
+        // The positions are only read here, because opening another log's checkpoint would fence its importer.
         Map<String, LogCheckpoint.Mark> known = LogPositions.read(target, found);
         for (int number = 1; ; number++) {
             String id = number == 1 ? found : found + "-" + number;
@@ -126,7 +126,8 @@ public final class LogImport implements AutoCloseable {
         Line line = current;
         for (Landmark each : checkpoint.mark().withLastLine()) {
             if (each.number() <= line.number()) continue;
-            // A followed log is read every second, so it jumps. A copy may have other line breaks, so it counts lines.
+            // A followed log is read every second, so it is skipped by byte offset. A copy may have other line endings,
+            // so its lines are counted.
             if (isGrowing) input.skipTo(each.offset(), each.number());
             do {
                 line = input.next();

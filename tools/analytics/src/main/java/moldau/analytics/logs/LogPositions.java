@@ -25,7 +25,8 @@ final class LogPositions {
         settings.putAll(Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", "50"));
         try (Consumer consumer = Consumer.open(settings); Admin admin = Admin.open(target.connection())) {
             var partition = new TopicPartition(target.positions(), 0);
-            // The end includes open transactions of other logs, because ours may have committed behind one of them.
+            // This reads to the high watermark, because our position may have been committed after another import's
+            // open transaction.
             long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
             consumer.assign(List.of(partition));
             consumer.seekToBeginning(List.of(partition));

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import moldau.analytics.count.StoreQueries;
 import tools.jackson.core.JsonGenerator;
 
-/// A question of the dashboard: a site, a period and the one before it, and a filter.
+/// A query of the dashboard: a site, a period and the one before it, and a filter.
 ///
 /// @param listed the dimensions for which rows are wanted
 /// @param limit the most rows of each list

@@ -31,7 +31,7 @@ public final class TrafficReport {
     private final Figures[] points;
     private final Map<Dimension, Map<String, Figures>> rows = new EnumMap<>(Dimension.class);
     private final long[] funnelVisitors;
-    /// The visitors that a conversion is a share of: those who pass the filter, whatever it says of custom events.
+    /// The denominator of conversion rates: the visitors who pass the filter, ignoring its condition on custom events.
     private long conversionBase;
     private long visitorNumber;
     private long visitNumber;

@@ -17,7 +17,7 @@ final class TrafficSources {
     private static final String REFERRAL = "Referral";
     /// The end of a host name that has a domain in each country, such as `.de` or `.co.uk`.
     private static final String ANY_COUNTRY = "(\\.com?)?(\\.[a-z]{2})?";
-    /// Hosts for phones, and those that redirect outgoing links.
+    /// Matches optional subdomains for mobile sites, languages and link redirects.
     private static final String FRONT = "((l|lm|m|mobile|web|touch|mbasic|old|new|out|[a-z]{2}(-[a-z]{2})?)\\.)?";
 
     private record Source(String name, String channel) {}
@@ -29,7 +29,8 @@ final class TrafficSources {
         }
     }
 
-    /// Other hosts of a search engine's company, such as `docs.google.com`, are no search.
+    /// The well-known sites. Other hosts of a search engine's company, such as `docs.google.com`, do not count as
+    /// search.
     private static final List<KnownSite> KNOWN = List.of(
             new KnownSite("google.com", SEARCH, "(images\\.)?google" + ANY_COUNTRY
                     + "|com\\.google\\.android\\.googlequicksearchbox"),
@@ -67,7 +68,7 @@ final class TrafficSources {
     private static final Pattern MAIL = Pattern.compile("e-?mail|newsletter|(web)?mail\\..*|outlook\\..*");
     private static final Pattern MASTODON = Pattern.compile("mastodon(\\..*)?");
 
-    /// Origins repeat, and a report asks for millions of them.
+    /// Results are cached, because a report classifies the same origins millions of times.
     private final Map<String, Source> sources = new HashMap<>();
     private final Map<PageView.Origin, String> channels = new HashMap<>();
 

@@ -22,9 +22,9 @@ import moldau.http.Routes;
 /// `moldau analytics`: the Streams program, a public listener that takes page views, a listener for the dashboard, and
 /// the followers of access logs.
 public final class AnalyticsService implements AutoCloseable {
-    /// With fewer page views, even the first report is quick.
+    /// The number of page views at which a warm-up report runs. With fewer, even the first report is quick.
     private static final long WARM_UP_PAGE_VIEWS = 200_000;
-    /// For all clients together, unless the limit for one is higher.
+    /// The rate limit for all clients together. It is raised to the per-client limit if that is higher.
     private static final int EVENTS_PER_MINUTE_MAX = 300_000;
     private static final String DEFAULT_PERIOD = "30d";
 
@@ -102,7 +102,8 @@ public final class AnalyticsService implements AutoCloseable {
         return routes;
     }
 
-    /// Every listener adds a route for the console's pages, and the first route for a path wins.
+    /// Returns routes that hide the console's `/api/token`. Every listener adds that route, but the first route for a
+    /// path wins.
     private static Routes withoutConsoleToken() {
         return new Routes().open("GET", "/api/token", call -> {
             throw new Refusal(404, call.path() + " was not found");

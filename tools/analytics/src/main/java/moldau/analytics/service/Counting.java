@@ -90,7 +90,8 @@ public final class Counting implements AutoCloseable {
         return stores;
     }
 
-    /// An outage of the cluster passes, so a new thread continues from the last commit. Anything else needs a person.
+    /// Replaces the stream thread after a retriable failure, such as a cluster outage. Any other failure stops the
+    /// program.
     private StreamThreadExceptionResponse onFailure(Throwable thrown) {
         Throwable root = thrown;
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {

@@ -39,7 +39,7 @@ public final class Dashboard {
             List.of("tokens.css", "dom.js", "address.js", "theme.js", "icon.svg");
     private static final int ROWS = 9;
     private static final int ROWS_MAX = 10_000;
-    /// A report takes a core, and memory for each distinct row.
+    /// Concurrent reports are limited, because each takes a core, and memory for each distinct row.
     private static final int REPORTS_AT_ONCE = 2;
     private static final int REPORT_WAIT_SECONDS = 10;
 

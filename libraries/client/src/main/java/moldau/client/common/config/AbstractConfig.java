@@ -111,13 +111,13 @@ public class AbstractConfig {
         return (Class<?>) get(key);
     }
 
-    /// Looks up a setting's definition, and returns null if the setting is not defined.
+    /// Returns a setting's type, or null if the setting is not defined.
     public ConfigDef.Type typeOf(String key) {
         ConfigDef.ConfigKey defined = definition.configKeys().get(key);
         return defined == null ? null : defined.type;
     }
 
-    /// Looks up a setting's definition, and returns null if the setting is not defined.
+    /// Returns a setting's documentation, or null if the setting is not defined.
     public String documentationOf(String key) {
         ConfigDef.ConfigKey defined = definition.configKeys().get(key);
         return defined == null ? null : defined.documentation;
@@ -269,7 +269,7 @@ public class AbstractConfig {
         return originals.hashCode();
     }
 
-    /// A copy of some settings in which what a plug-in looks up counts as used.
+    /// A copy of some settings that marks each setting as used when a plug-in looks it up.
     private final class NotingMap extends HashMap<String, Object> {
         private final String prefix;
         private final boolean alsoWithout;
@@ -289,7 +289,7 @@ public class AbstractConfig {
             return super.get(key);
         }
 
-        /// Frameworks send settings to other processes, which have no use for the notes.
+        /// Serializes as a plain map. Frameworks send settings to other processes, where usage need not be tracked.
         private Object writeReplace() {
             return new HashMap<>(this);
         }

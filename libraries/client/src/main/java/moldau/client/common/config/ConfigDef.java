@@ -219,7 +219,8 @@ public class ConfigDef {
         if (!isGiven && !key.hasDefault()) throw missing(key.name);
         Object value = isGiven ? parseType(key.name, given, key.type) : key.defaultValue;
         if (key.validator instanceof ValidList && value instanceof List<?> items) {
-            // Files that name an item twice have always worked, and go on working.
+            // Duplicate items are dropped before validation, so that existing configuration files that have them keep
+            // working.
             value = new ArrayList<>(new LinkedHashSet<>(items));
         }
         if (key.validator != null) key.validator.ensureValid(key.name, value);

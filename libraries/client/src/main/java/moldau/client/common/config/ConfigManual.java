@@ -47,7 +47,8 @@ final class ConfigManual {
         return key.name.endsWith(".ms") ? text + inLargest(number.longValue(), TIMES, 1000, 60, 60, 24) : text;
     }
 
-    /// The amount in the largest unit of which it is a whole number; nothing if that is the smallest.
+    /// Formats the amount in the largest unit that divides it evenly, such as ` (2 hours)`. The result is empty if that
+    /// is the smallest unit.
     private static String inLargest(long amount, List<String> units, int... factors) {
         int unit = 0;
         while (unit < factors.length && amount != 0 && amount % factors[unit] == 0) amount /= factors[unit++];
@@ -58,7 +59,7 @@ final class ConfigManual {
         return definition.configKeys().values().stream().filter(key -> !key.internalConfig);
     }
 
-    /// Those that must be given first, then by importance and name.
+    /// Returns the documented settings, with the required ones first, and then by importance and name.
     private List<ConfigKey> byNeed() {
         return shown().sorted(Comparator.comparing(ConfigKey::hasDefault).thenComparing(key -> key.importance)
                 .thenComparing(key -> key.name)).toList();
@@ -103,7 +104,7 @@ final class ConfigManual {
         return byNeed().stream().map(key -> rst(key) + "\n").collect(Collectors.joining());
     }
 
-    /// By groups, with their headings, and with what depends on each setting.
+    /// Renders the settings as reStructuredText under their groups' headings, with each setting's dependents.
     String rstByGroups() {
         var text = new StringBuilder();
         String group = null;

@@ -4,7 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import moldau.client.common.config.ConfigDef.ConfigKey;
 
-/// Looks at settings as a form does: it finds all that is wrong, and asks what each may be and whether it is shown.
+/// Implements [ConfigDef#validateAll]. It collects the errors of all settings, and gets each setting's recommended
+/// values and visibility from its recommender.
 final class ConfigValidation {
     private final Map<String, ConfigKey> keys;
     private final Map<String, String> given;

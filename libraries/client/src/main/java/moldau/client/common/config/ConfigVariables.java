@@ -46,7 +46,8 @@ public final class ConfigVariables {
         }
     }
 
-    /// A program that takes settings from strangers can say which providers these may name.
+    /// Checks the provider against the allowlist in a system property, which protects programs that accept untrusted
+    /// settings.
     private static void requirePermitted(String provider) {
         String property = AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY;
         String permitted = System.getProperty(property);

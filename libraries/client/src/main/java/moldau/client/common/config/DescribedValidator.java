@@ -2,12 +2,12 @@ package moldau.client.common.config;
 
 import java.util.function.Function;
 
-/// What most validators are: a check, and the words for it in a manual.
+/// The base of most validators, which consists of a check and its description for the documentation.
 class DescribedValidator implements ConfigDef.Validator {
     private final String description;
     private final Function<Object, String> complaint;
 
-    /// @param complaint gives null for a value that is fine
+    /// @param complaint returns the error message for an invalid value, and null for a valid one
     DescribedValidator(String description, Function<Object, String> complaint) {
         this.description = description;
         this.complaint = complaint;

@@ -3,7 +3,7 @@ package moldau.client.common.config;
 import java.util.List;
 import java.util.Map;
 
-/// Shows a recommender its settings without the prefix under which they have been embedded.
+/// Wraps the recommender of an embedded [ConfigDef], and strips the prefix from the names that it passes on.
 record EmbeddedRecommender(String prefix, ConfigDef.Recommender inner) implements ConfigDef.Recommender {
     @Override
     public List<Object> validValues(String name, Map<String, Object> parsedConfig) {

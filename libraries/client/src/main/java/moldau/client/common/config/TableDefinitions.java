@@ -34,7 +34,7 @@ public final class TableDefinitions {
     private static ConfigDef.ConfigKey key(Setting<?> setting) {
         Object preset = setting.traits().required() ? ConfigDef.NO_DEFAULT_VALUE : setting.preset();
         if (setting.kind() == Kind.CLASS && preset instanceof String name) preset = NamedClass.find(name);
-        // Programs that read the default assignors find classes, as in Kafka.
+        // The default assignors are given as classes instead of names, because programs get classes from Kafka.
         if (setting.key().equals(ASSIGNORS) && preset instanceof List<?> names) {
             preset = names.stream().map(name -> NamedClass.find(name.toString())).toList();
         }

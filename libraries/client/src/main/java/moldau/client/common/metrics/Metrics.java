@@ -216,7 +216,7 @@ public final class Metrics implements Closeable {
         Sensor sensor = sensors.get(name);
         if (sensor == null) return;
         List<Sensor> orphans;
-        // In the order in which adding to a sensor takes the locks.
+        // The locks are taken in the same order as in Sensor.add, to avoid a deadlock.
         synchronized (sensor) {
             synchronized (this) {
                 if (!sensors.remove(name, sensor)) return;

@@ -38,7 +38,8 @@ final class MetricsBean implements DynamicMBean {
         return metrics.isEmpty();
     }
 
-    /// Of two clients with one id, the younger is shown.
+    /// Registers the MBean. It replaces an MBean of the same name, so of two clients with one id, the newer one is
+    /// visible.
     void show() {
         if (registered) return;
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();

@@ -21,14 +21,14 @@ public final class Sensor {
     private final Time time;
     private final long idleLimitMs;
     private final RecordingLevel level;
-    // Reporters read values while holding locks of their own, and registering calls reporters: so values have a
-    // lock that is never held while registering.
+    // This lock guards the values, and is never held while a metric is registered. Otherwise it could deadlock, because
+    // registering calls the reporters, which read values while holding their own locks.
     private final Object values = new Object();
     private final List<Fed> stats = new CopyOnWriteArrayList<>();
     private final List<KafkaMetric> metrics = new CopyOnWriteArrayList<>();
     private volatile long recordedAtMs;
 
-    /// A metric's configuration can be replaced, so it is asked for with each value.
+    /// A statistic with the source of its configuration, which is read for each value because it can be replaced.
     private record Fed(Stat stat, Supplier<MetricConfig> config) {}
 
     /// The level of detail at which a sensor records.

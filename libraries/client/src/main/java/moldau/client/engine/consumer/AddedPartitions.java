@@ -23,8 +23,8 @@ public final class AddedPartitions {
     private boolean isAsked;
     private long askedMs;
 
-    /// @param inbox where answers are put for the consumer's thread
-    /// @param found is told of what was added
+    /// @param inbox passes metadata responses to the consumer's thread
+    /// @param found is called with the new partitions
     public AddedPartitions(Links links, Leaders leaders, ConsumerInbox inbox, long everyMs,
             Consumer<List<TopicPartition>> found) {
         this.links = links;
@@ -43,7 +43,7 @@ public final class AddedPartitions {
         seen.clear();
     }
 
-    /// Asks if it is time.
+    /// Requests the topics' metadata if the refresh interval has passed.
     public void look() {
         if (seen.isEmpty() || isAsked || links.nowMs() - askedMs < everyMs) return;
         isAsked = true;

@@ -3,19 +3,21 @@ package moldau.client.engine.consumer;
 import java.nio.ByteBuffer;
 import moldau.client.net.SpareArrays;
 
-/// The array in which the records of all partitions of one answer lie. It serves another answer when all who hold it
-/// have released it. If one never does, as with a partition that is revoked, it is left to the collector. One thread.
+/// The reference-counted array that holds the records of all partitions of one fetch response. It returns to the pool
+/// when all holders have released it. If a holder never does, as with a revoked partition, it is garbage collected. It
+/// is not thread-safe.
 final class AnswerArray {
     private final SpareArrays spares;
     private byte[] array;
-    /// Whoever takes the answer apart is the first, so that the array stays until all partitions have their records.
+    /// The count starts at 1 for the code that parses the response, so that the array is not reused before all
+    /// partitions have their records.
     private int holders = 1;
 
     AnswerArray(SpareArrays spares) {
         this.spares = spares;
     }
 
-    /// @param records of one partition, whether or not they are still wanted
+    /// Notes the array behind one partition's records, whether or not they are still wanted.
     void includes(ByteBuffer records) {
         if (records == null || !records.hasRemaining()) return;
         assert array == null || array == records.array() : "an answer lies in two arrays";

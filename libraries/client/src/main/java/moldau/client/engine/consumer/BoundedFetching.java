@@ -15,10 +15,10 @@ final class BoundedFetching {
     private final BoundedShape<?> shape;
     private final Collection<ReadPosition> readings;
     private final Random random;
-    /// Null while nothing is being unpacked.
+    /// The record iterator that all partitions share, or null while no batch is being decoded.
     private Records records;
 
-    /// @param readings a view of those that are assigned
+    /// @param readings a live view of the assigned partitions' positions
     BoundedFetching(BoundedShape<?> shape, Collection<ReadPosition> readings, Random random) {
         this.shape = shape;
         this.readings = readings;
@@ -29,9 +29,8 @@ final class BoundedFetching {
         });
     }
 
-    /// All partitions share the means to unpack, so a batch is read to its end before another one is opened.
-    ///
-    /// @return null if no batch is open
+    /// Returns the partition that is in the middle of a batch, or null. All partitions share one record iterator, so
+    /// that batch must be finished before another is opened.
     ReadPosition inBatch() {
         for (ReadPosition each : readings) {
             if (each.paused || !each.isSubscribed) each.discard();
@@ -57,7 +56,8 @@ final class BoundedFetching {
         return true;
     }
 
-    /// Without a session a broker serves partitions in the order of the request, so each must be the first sometimes.
+    /// Chooses the partitions of the next fetch. Their order is rotated, because without a fetch session a broker
+    /// serves them in request order and the last ones could starve.
     List<WantedOffset> choose(List<WantedOffset> wanted) {
         var order = new ArrayList<>(wanted);
         Collections.rotate(order, random.below(order.size()));

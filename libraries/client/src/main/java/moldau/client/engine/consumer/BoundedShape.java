@@ -5,8 +5,8 @@ import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// The shape of a consumer that has to ask for memory, as those inside a node do. Such a consumer fetches only when it
-/// has handed out all that it had, unpacks one record at a time, and leaves no fetch session at the brokers.
+/// The record converter of a consumer with a memory budget, such as one inside a node. Such a consumer fetches only
+/// after it has returned all buffered records, decompresses one record at a time, and uses no fetch session.
 public interface BoundedShape<R> extends Shape<R> {
     /// The window of zstd at its usual level, without which no large batch of that codec could be read.
     int PIECE_BYTES_MIN = 2 << 20;
@@ -17,21 +17,21 @@ public interface BoundedShape<R> extends Shape<R> {
     /// The most that is unpacked in one piece; see [Records#Records(int)].
     int pieceBytesMax();
 
-    /// Is asked before a record is unpacked. What it throws, the poll throws, and the next poll asks again.
+    /// Decides whether a record is decompressed. An exception ends the poll, and the next poll calls this again.
     ///
-    /// @param before stands before the record
-    /// @return false to pass over the record
+    /// @param before the iterator, positioned before the record
+    /// @return false to skip the record's content
     boolean admits(Records before, int recordBytes);
 
-    /// What a record becomes that was passed over.
+    /// Returns the placeholder for a record whose content was skipped.
     ///
-    /// @param at shows its offset, time and sizes, and not its content
+    /// @param at has the record's offset, timestamp and sizes, but not its content
     R passedOver(TopicPartition partition, Batch batch, Records at);
 
-    /// What is handed out for each offset of a batch that is too large to fetch or to unpack. Nobody knows whether the
-    /// offset has a record.
+    /// Returns the placeholder for one offset of a batch that is too large to fetch or decompress. The offset may not
+    /// have a record.
     R ofLargeBatch(TopicPartition partition, long offset, int batchBytes);
 
-    /// All that was fetched has been handed out or dropped, and nothing that was unpacked is kept.
+    /// Is called when all fetched records have been returned or dropped, and the decompression buffers are freed.
     void drained();
 }

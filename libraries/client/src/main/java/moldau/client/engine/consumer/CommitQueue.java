@@ -10,11 +10,11 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.wire.Uuid;
 
-/// The commits of one consumer, from when they are asked for until the program is told. They are sent, and told, in
-/// the order in which they were asked for. No I/O, and no lock of its own.
+/// Tracks a consumer's offset commits until their results are reported to the program. Commits are sent and reported in
+/// the order of the calls. This class does no I/O and has no lock.
 ///
-/// Several are on their way at a time, on one connection. When one has to be sent again, nothing else is sent until
-/// all are answered; and it is not sent again if a later one has come through, for offsets would go back.
+/// Several commits can be in flight on one connection. When one needs a retry, nothing more is sent until all responses
+/// are in. A commit is not retried after a later one has succeeded, because that would move offsets back.
 final class CommitQueue {
     private static final int SENT_MAX = 128;
     private static final int WAITING_MAX = 10_000;
@@ -26,9 +26,9 @@ final class CommitQueue {
         final Map<String, Uuid> topicIds;
         final CommitIdentity identity;
         final long deadlineMs;
-        /// Is given the failure, or null; null for a commit that is waited for.
+        /// The callback, which gets the failure or null on success. A synchronous commit has no callback.
         final Consumer<RuntimeException> callback;
-        /// Why it failed; while it is not done, why it has not come through yet.
+        /// The final failure or, while the commit is not done, the latest retriable one.
         RuntimeException failure;
         boolean isDone;
         private long number;
@@ -45,14 +45,14 @@ final class CommitQueue {
 
     private final ArrayDeque<Commit> untold = new ArrayDeque<>();
     private final ArrayDeque<Commit> waiting = new ArrayDeque<>();
-    /// Those that were sent and have to be again, oldest first.
+    /// The commits that wait for a retry, oldest first.
     private final ArrayList<Commit> repeats = new ArrayList<>();
     private int sent;
     private long count;
-    /// The number of the latest commit that the group has taken, or may have taken.
+    /// The number of the latest commit that has succeeded or may have succeeded.
     private long lastStanding;
 
-    /// How many were asked for so far; the last of them has this number.
+    /// Returns how many commits were added, which is also the number of the latest one.
     long count() {
         return count;
     }
@@ -72,7 +72,7 @@ final class CommitQueue {
         return !waiting.isEmpty();
     }
 
-    /// The commit to send now; null if there is none, or answers have to come first.
+    /// Returns the next commit to send, or null if there is none or responses have to arrive first.
     Commit next() {
         while (!waiting.isEmpty() && waiting.peek().isDone) waiting.poll();
         if (waiting.isEmpty() || !repeats.isEmpty() || sent == SENT_MAX) return null;
@@ -80,8 +80,10 @@ final class CommitQueue {
         return waiting.poll();
     }
 
-    /// @param failure null if the group has taken it
-    /// @param again whether it is worth sending again
+    /// Handles the result of a commit request.
+    ///
+    /// @param failure null on success
+    /// @param again whether the failure is retriable
     void answered(Commit commit, RuntimeException failure, boolean again) {
         assert sent > 0 : "an answer to nothing";
         sent--;
@@ -91,7 +93,7 @@ final class CommitQueue {
             repeats.add(commit);
         } else {
             end(commit, failure);
-            // Who was not answered may have come through as well.
+            // A commit that got no response may still have been applied.
             boolean mayStand = failure == null || failure instanceof Unreachable;
             if (mayStand) lastStanding = Math.max(lastStanding, commit.number);
             repeats.removeIf(each -> each.number < lastStanding && end(each, each.failure));
@@ -102,9 +104,9 @@ final class CommitQueue {
         repeats.clear();
     }
 
-    /// The coordinator was not found.
+    /// Handles a failed coordinator lookup.
     ///
-    /// @param isFinal whether all that wait fail with that
+    /// @param isFinal whether all unsent commits fail with this error
     void heldUp(RuntimeException why, boolean isFinal) {
         for (Commit each : waiting) {
             if (isFinal) end(each, why);
@@ -113,20 +115,20 @@ final class CommitQueue {
         if (isFinal) waiting.clear();
     }
 
-    /// Fails those whose time is over and that have not left yet.
+    /// Fails the unsent commits whose deadline has passed.
     void expire(long nowMs) {
         while (!waiting.isEmpty() && (waiting.peek().isDone || nowMs > waiting.peek().deadlineMs)) {
             giveUp(waiting.poll());
         }
     }
 
-    /// Nobody waits for it any longer. If it has not left, it never will.
+    /// Fails a commit with a timeout. If it has not been sent yet, it never will be.
     void giveUp(Commit commit) {
         end(commit, new Unreachable("the coordinator did not confirm the commit in time"
                 + (commit.failure == null ? "" : ": " + commit.failure.getMessage())));
     }
 
-    /// Fails all that are not answered.
+    /// Fails all unfinished commits.
     void abandon(RuntimeException why) {
         for (Commit each : untold) end(each, why);
     }
@@ -138,7 +140,7 @@ final class CommitQueue {
         return true;
     }
 
-    /// Whether all up to that number have come to an end.
+    /// Returns whether all commits up to this number have succeeded or failed.
     boolean areDone(long number) {
         for (Commit each : untold) {
             if (each.number > number) break;
@@ -147,7 +149,7 @@ final class CommitQueue {
         return true;
     }
 
-    /// The oldest commit, if it has come to an end and its number is not above that; else null.
+    /// Removes and returns the oldest unreported commit if it is done and its number is at most `number`, or else null.
     Commit nextToTell(long number) {
         Commit first = untold.peek();
         return first != null && first.isDone && first.number <= number ? untold.poll() : null;

@@ -16,7 +16,7 @@ import moldau.wire.message.HeartbeatRequest;
 /// How a consumer leaves its group and closes. All steps run even if the thread is interrupted or the program's code
 /// throws.
 public final class ConsumerExit {
-    /// How long to wait for the group to hear that the member has gone.
+    /// How long to wait for the coordinator to confirm that the member has left.
     private static final long LEAVE_MS_MAX = 3_000;
     /// Enough for the last commit and for leaving.
     public static final Duration TIMEOUT = Duration.ofMillis(PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX);
@@ -89,7 +89,7 @@ public final class ConsumerExit {
             if (member.identity() == CommitIdentity.OUT) parts.handover().lose();
             else parts.handover().giveUpWithoutCommit();
         } finally {
-            // Commits that nobody waits for count only while the member is in the group.
+            // Asynchronous commits must finish first, because they are accepted only while the member is in the group.
             if (member.isSubscribed()) parts.commits().awaitAll(deadlineMs);
         }
     }

@@ -16,8 +16,8 @@ import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.MetricGroup;
 
-/// What a consumer does, under Kafka's names. A poll only adds to counters; the sensors, which keep windows of time,
-/// are fed once for each request. Counters in plain fields are written by the consumer's thread alone.
+/// The consumer's metrics, under Kafka's names. A poll only updates counters, and the windowed sensors are updated once
+/// per request. Only the consumer's thread writes the counters in plain fields.
 public final class ConsumerMetrics implements ConsumerObserver {
     private static final String FETCHING = "consumer-fetch-manager-metrics";
     private static final double NANOS_A_MS = 1e6;
@@ -105,7 +105,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         return sensor;
     }
 
-    /// `NAME-avg` and `NAME-max`.
+    /// Creates a sensor with the metrics `NAME-avg` and `NAME-max`.
     private Sensor spread(MetricGroup group, String name, String what) {
         sensor(name, group, name + "-avg", "Mean " + what + ".", new Avg());
         return sensor(name, group, name + "-max", "Most " + what + ".", new Max());
@@ -123,7 +123,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         return timing;
     }
 
-    /// How often something of the group happened, how long it took, and when it last did. Any thread tells it.
+    /// The count, total duration and latest time of one group operation. Any thread may update it.
     private static final class Timing {
         final Sensor sensor;
         final LongAdder count = new LongAdder();
@@ -135,7 +135,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         }
     }
 
-    /// What was fetched and handed out, of one topic or of all.
+    /// The fetch and consumption metrics of one topic, or of all topics.
     private final class Flow {
         final MetricGroup group;
         final Sensor sizes;
@@ -169,7 +169,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         }
     }
 
-    /// Where one partition is read. It exists once a fetch has told where the log ends.
+    /// The lag and lead metrics of one partition. They are created once a fetch has reported its end offset.
     private final class Standing {
         final MetricGroup group;
         final Sensor lagSensor;
@@ -217,7 +217,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         failedRebalances.increment();
     }
 
-    /// The metrics of what is not read any more are removed.
+    /// Removes the metrics of partitions and topics that are no longer assigned.
     @Override
     public void assigned(Set<TopicPartition> now) {
         assigned = now.size();
@@ -257,7 +257,8 @@ public final class ConsumerMetrics implements ConsumerObserver {
         flow(partition.topic()).consumed(records, bytes);
     }
 
-    /// The windows get one value for each fetch: the first, when the lag is greatest and the lead least.
+    /// Updates lag and lead. The sensors get only the first value after each fetch, when lag is greatest and lead
+    /// smallest.
     @Override
     public void stands(TopicPartition partition, long lag, long lead, int replica) {
         Standing standing = partitions.get(partition);
@@ -282,7 +283,8 @@ public final class ConsumerMetrics implements ConsumerObserver {
         idleNanos += nanos;
     }
 
-    /// A poll begins. The sensor hears only of a pause that is the longest of its second.
+    /// Records the start of a poll. The time between polls goes to the sensor only if it is a new maximum, or a second
+    /// has passed.
     public void polls(long nowNanos) {
         if (polls > 0) {
             long pauseNanos = nowNanos - polledNanos;

@@ -4,11 +4,11 @@ import java.util.List;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConsumerSettings;
 
-/// Refuses settings of a consumer that are right one by one and contradict each other.
+/// Rejects consumer settings that are valid on their own but contradict each other.
 public final class ConsumerSettingsCheck {
     private ConsumerSettingsCheck() {}
 
-    /// Whether the broker shares the partitions out, and not one of the members.
+    /// Returns whether the broker computes the assignment (`group.protocol=consumer`).
     public static boolean isOfBroker(Settings settings) {
         return settings.get(ConsumerSettings.GROUP_PROTOCOL).equalsIgnoreCase("consumer");
     }

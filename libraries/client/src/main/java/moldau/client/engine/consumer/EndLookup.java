@@ -16,8 +16,8 @@ import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 
-/// Asks leaders where partitions end that no fetch has told of, such as paused ones. Only the consumer's thread uses
-/// it, and it never waits.
+/// Looks up the end offsets that no fetch response has reported, such as those of paused partitions. Only the
+/// consumer's thread uses it, and it never blocks.
 final class EndLookup {
     private final ConsumerContext context;
     private final RecordFetcher fetcher;
@@ -34,7 +34,7 @@ final class EndLookup {
         if (reading.endOffset == ReadPosition.NOWHERE) wanted.add(reading);
     }
 
-    /// Sends the requests that are due.
+    /// Sends ListOffsets requests for the wanted partitions, unless a backoff is in effect.
     void ask() {
         if (wanted.isEmpty() || context.links().nowMs() < notBeforeMs) return;
         wanted.removeIf(each -> each.endOffset != ReadPosition.NOWHERE || !fetcher.reads(each));
@@ -65,7 +65,7 @@ final class EndLookup {
         var failed = new ArrayList<ReadPosition>();
         for (ReadPosition each : readings) {
             inFlight.remove(each);
-            // After a failure the program's next question asks again.
+            // A failed lookup is repeated only when the program asks for the lag again.
             wanted.remove(each);
             if (!ends.containsKey(each.partition)) failed.add(each);
             else if (each.endOffset == ReadPosition.NOWHERE) each.endOffset = ends.get(each.partition);

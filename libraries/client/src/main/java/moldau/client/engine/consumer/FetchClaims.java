@@ -8,13 +8,13 @@ import moldau.wire.message.FetchResponse;
 /// The memory that the fetch responses of one consumer take, from the moment that their size is known until their last
 /// record has been handed out. A response for which there is no memory is not read, and is fetched again later.
 public final class FetchClaims {
-    /// A response without records, or with few, is part of what every consumer costs.
+    /// Responses up to this size are not charged to the budget, but count as a consumer's fixed overhead.
     private static final int FREE_BYTES = 16 << 10;
     private static final int FETCH_BYTES_MIN = 32 << 10;
 
     /// Where the memory comes from. Callable from any thread.
     public interface Source {
-        /// The most that there can ever be.
+        /// Returns the total size of the budget, in bytes.
         long limit();
 
         long available();
@@ -35,7 +35,7 @@ public final class FetchClaims {
         @Override
         public boolean test(int bytes) {
             if (bytes <= FREE_BYTES) return true;
-            // Its array is an eighth larger.
+            // The response's buffer is allocated an eighth larger than the response.
             long needed = bytes + bytes / 8L;
             synchronized (FetchClaims.this) {
                 if (!claims.contains(this)) return false;

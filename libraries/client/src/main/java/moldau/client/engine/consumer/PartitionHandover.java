@@ -15,15 +15,15 @@ import moldau.client.engine.group.HeldPartitions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does what the group decides: commits if the consumer does that by itself, tells the program's listener, and has
-/// the fetcher read other partitions. On the consumer's thread.
+/// Applies the group's assignments: it makes the automatic commit, calls the rebalance listener, and updates the
+/// fetcher's partitions. It runs on the consumer's thread.
 ///
-/// Whatever the listener throws ends the poll, and the next one goes on from there. Partitions that were to be given
-/// up are gone all the same, unless the listener was only woken or interrupted: then it gets another chance to commit.
-/// No record of a new partition is handed out until the listener has heard of it without failing.
+/// An exception from the listener ends the poll, and the next poll resumes the work. Revoked partitions are dropped
+/// anyway, unless the listener was woken or interrupted, in which case it gets another chance to commit. No record of a
+/// new partition is returned until `onPartitionsAssigned` has succeeded.
 public final class PartitionHandover implements HeldPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
-    /// How long giving partitions up may be held up by a commit.
+    /// How long a commit may delay the revocation of partitions.
     public static final long COMMIT_MS_MAX = 5_000;
     private static final long NONE = -1;
 
@@ -33,9 +33,9 @@ public final class PartitionHandover implements HeldPartitions {
     private final Set<TopicPartition> unannounced = new TreeSet<>();
     private OffsetCommitter committer;
     private RebalanceListener listener = RebalanceListener.NONE;
-    /// What is to be read; null when that is so.
+    /// The assignment that is being applied, or null if none is pending.
     private Set<TopicPartition> target;
-    /// Tells the group that the target is read; null when it has been told.
+    /// The callback that acknowledges the applied assignment to the group, or null once it has run.
     private Runnable taken;
     private boolean hasRevoked;
     private long commitAtMs;
@@ -51,7 +51,8 @@ public final class PartitionHandover implements HeldPartitions {
         this.commitAtMs = nowMs() + context.settings().get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
     }
 
-    /// The committer needs the member, and that needs this; so it is given after both are made.
+    /// Sets the committer. It cannot be a constructor parameter, because it needs the group member, which needs this
+    /// object.
     public void commitBy(OffsetCommitter committer) {
         this.committer = committer;
     }
@@ -76,7 +77,7 @@ public final class PartitionHandover implements HeldPartitions {
         goOn();
     }
 
-    /// Takes what is to be taken, if anything is left of that.
+    /// Continues to apply and acknowledge the pending assignment, if there is one.
     public void goOn() {
         if (target != null) approach(target);
         if (target != null || taken == null || hasRevoked && awaitsCommits()) return;
@@ -189,7 +190,7 @@ public final class PartitionHandover implements HeldPartitions {
         context.observer().took(what, nowMs() - begunMs);
     }
 
-    /// If the consumer commits by itself and it is time: what was returned by the polls before counts as done.
+    /// Commits the positions of earlier polls asynchronously, if auto-commit is on and its interval has passed.
     public void commitInTime() {
         if (!autoCommits || nowMs() < commitAtMs || !committer.areDone(lastAutomatic)) return;
         commitAtMs = nowMs() + context.settings().get(ConsumerSettings.AUTO_COMMIT_INTERVAL_MS);
@@ -197,13 +198,13 @@ public final class PartitionHandover implements HeldPartitions {
         committer.commitLater(fetcher.positions(), this::noteFailure);
     }
 
-    /// If the consumer commits by itself, does so now.
+    /// Commits the positions synchronously if auto-commit is on.
     void commitAndWait(long deadlineMs) {
         if (!autoCommits || owned().isEmpty()) return;
         noteFailure(committer.tryToCommit(fetcher.positions(), deadlineMs, () -> { }));
     }
 
-    /// Records may be read twice: that is what committing by itself promises.
+    /// Logs a failed automatic commit. It is not thrown, because auto-commit allows records to be read twice.
     private void noteFailure(RuntimeException why) {
         if (why == null) return;
         LOG.warn("An automatic offset commit of group {} failed: {}", context.groupId(), why.getMessage());

@@ -24,7 +24,7 @@ public record PartitionLookup(ConsumerContext context) {
                 for (int i = 0; i < known.partitions(); i++) all.add(new TopicPartition(topic, i));
                 return all;
             }
-            // A topic that is being created has no leaders yet. One that does not exist will not come.
+            // A topic that is being created has no leaders yet, so that error is retried. An unknown topic is not.
             boolean again = error == Errors.LEADER_NOT_AVAILABLE && links.nowMs() < deadlineMs;
             if (!again) throw new Refused(error, "topic " + topic, null);
             context.inbox().await(context.backoffMs());

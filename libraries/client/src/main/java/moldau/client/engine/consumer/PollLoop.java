@@ -11,7 +11,7 @@ import moldau.client.net.Links;
 
 /// Drives the parts of a consumer while its thread waits for records or for a position.
 public final class PollLoop {
-    /// Backoffs end without a message, so who waits looks again now and then.
+    /// The longest single wait. Nothing signals the end of a backoff, so the waiting thread checks at this interval.
     private static final long LOOK_MS = 50;
 
     private final ConsumerContext context;
@@ -37,7 +37,7 @@ public final class PollLoop {
         parts.added().look();
         while (true) {
             inbox.runAll();
-            // First the group: what is given up now must not be handed out any more.
+            // Rebalances are handled first, so that no records of revoked partitions are returned.
             askGroup();
             fetching.beginTheRest();
             int taken = parts.handover().holdsRecordsBack() ? 0 : fetching.take(countMax, taker);
@@ -65,9 +65,9 @@ public final class PollLoop {
         parts.committedOffsets().ask();
     }
 
-    /// Waits until the partition has a position that the program may be told.
+    /// Waits until the partition has a validated position.
     ///
-    /// @param beforeWait runs before each wait, and ends it by throwing
+    /// @param beforeWait runs before each wait, and may throw to end the call
     public long position(TopicPartition partition, Duration timeout, Runnable beforeWait) {
         ReadPosition reading = fetching.reading(partition);
         if (reading.isSure()) return reading.position();

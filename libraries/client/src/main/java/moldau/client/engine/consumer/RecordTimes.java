@@ -9,8 +9,8 @@ import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// Records without key, value and headers, for whoever only wants to know when they were written. They cost a window
-/// however large they are, so that a node can look at any topic. The time of one in too large a batch is -1.
+/// Reads only the offsets and timestamps of records. A record of any size needs only a fixed decompression buffer, so
+/// that a node can inspect any topic. The timestamp is -1 if the record's batch is too large.
 public final class RecordTimes implements BoundedShape<Received> {
     private static final int BYTES_MAX = Math.clamp(Runtime.getRuntime().maxMemory() / 32, PIECE_BYTES_MIN, 64 << 20);
 
@@ -60,7 +60,7 @@ public final class RecordTimes implements BoundedShape<Received> {
     @Override
     public void drained() {}
 
-    /// Its [FetchClaims] changes it under its own lock.
+    /// A memory budget for one consumer. It is changed only under the lock of its [FetchClaims].
     private static final class OwnLimit implements FetchClaims.Source {
         private final AtomicLong used = new AtomicLong();
 

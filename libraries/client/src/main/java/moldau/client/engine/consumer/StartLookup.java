@@ -12,10 +12,10 @@ import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.Response;
 
-/// Asks leaders for the offsets at which readings begin: the first, the last, or that of a time. One thread: the
-/// consumer's.
+/// Resets positions by ListOffsets requests, to the earliest offset, the latest, or that of a timestamp. Only the
+/// consumer's thread uses it.
 final class StartLookup {
-    /// Where a reading is to begin, asked of the leader of that epoch.
+    /// One partition's lookup, with the ListOffsets timestamp and the current leader epoch.
     record LookUp(ReadPosition reading, Long beginAt, int currentEpoch) {}
 
     private final ConsumerContext context;
@@ -59,7 +59,7 @@ final class StartLookup {
             var row = found.get(each.partition);
             if (row != null && row.errorCode() == Errors.NONE) {
                 fetcher.recovered(each);
-                // Nothing as late as the time asked for: what comes next is.
+                // If no record is at or after the timestamp, the consumer starts at the end of the log.
                 if (row.offset() >= 0) each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
                 else each.begin(Admin.LATEST);
             } else if (row == null || Errors.retriable(row.errorCode())

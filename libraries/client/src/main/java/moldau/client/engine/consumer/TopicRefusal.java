@@ -10,7 +10,8 @@ import moldau.wire.Errors;
 public final class TopicRefusal {
     private TopicRefusal() {}
 
-    /// Its cause names the topic where programs written for Kafka look for it.
+    /// Creates the exception. For an invalid or unauthorized topic, its cause is Kafka's exception with the topic's
+    /// name.
     public static Refused of(short error, String topic) {
         var refused = new Refused(error, "topic " + topic, null);
         if (error == Errors.INVALID_TOPIC_EXCEPTION) {

@@ -13,11 +13,11 @@ import moldau.wire.Errors;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
-/// Asks the cluster about the topics that a member wants, by either protocol and without blocking. On the consumer's
-/// thread.
+/// Fetches the metadata of a member's subscription without blocking, for both group protocols. It runs on the
+/// consumer's thread.
 ///
-/// Topics that are named are asked for until they are there, which has them made where that is allowed, and shows
-/// names that are invalid or forbidden. A pattern is matched against all topics each `metadata.max.age.ms`.
+/// Named topics are requested until they exist, which triggers auto-creation and reveals invalid or unauthorized names.
+/// A pattern is matched against all topics every `metadata.max.age.ms`.
 public final class TopicSubscription {
     private final ConsumerContext context;
     private final GroupMember member;
@@ -25,7 +25,7 @@ public final class TopicSubscription {
     private List<String> names = List.of();
     private Pattern pattern;
     private boolean isMatched;
-    /// Counts the program's changes of mind, so that an answer about what it wanted before is passed over.
+    /// Counts subscription changes, so that a response for an earlier subscription is ignored.
     private int version;
     private long askAtMs = Long.MAX_VALUE;
 
@@ -46,7 +46,7 @@ public final class TopicSubscription {
         watch(List.of(), pattern);
     }
 
-    /// There is nothing to ask about.
+    /// Stops requesting metadata for the subscription.
     public void forget() {
         watch(List.of(), null);
     }
@@ -62,12 +62,12 @@ public final class TopicSubscription {
         askAtMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();
     }
 
-    /// Whether the member would join for nothing, and again in a moment.
+    /// Returns whether the first join should wait for the pattern to be matched, which saves a second rebalance.
     public boolean isBeingMatched() {
         return pattern != null && !isMatched && member.generation() < 0;
     }
 
-    /// Asks if it is time.
+    /// Sends the next metadata request if its time has come.
     public void look() {
         if (context.links().nowMs() < askAtMs) return;
         askAtMs = Long.MAX_VALUE;
@@ -108,7 +108,7 @@ public final class TopicSubscription {
         member.subscribe(found);
         long maxAgeMs = context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS);
         long nextMs = context.links().nowMs() + Math.min(maxAgeMs, Integer.MAX_VALUE);
-        // While none matches, the first one is looked for more often.
+        // While no topic matches, the metadata is refreshed more often.
         askAtMs = found.isEmpty() ? Math.min(askAtMs, nextMs) : nextMs;
     }
 }

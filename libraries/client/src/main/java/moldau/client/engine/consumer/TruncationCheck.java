@@ -19,8 +19,8 @@ import moldau.wire.message.OffsetForLeaderEpochResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks a leader whether its log has all that lies before a position (KIP-320). One that was elected uncleanly may
-/// have other records at those offsets, which whoever just reads on would pass over. On the consumer's thread.
+/// Validates positions with OffsetForLeaderEpoch requests (KIP-320). After an unclean election the log may have
+/// different records before the position, which the consumer would otherwise skip. It runs on the consumer's thread.
 final class TruncationCheck {
     private static final Logger LOG = LoggerFactory.getLogger(TruncationCheck.class);
     private static final int CONSUMER = -1;
@@ -28,11 +28,11 @@ final class TruncationCheck {
     private final ConsumerContext context;
     private final RecordFetcher fetcher;
     private final boolean hasPolicy;
-    /// What the program has to be told of.
+    /// The detected truncations that have yet to be thrown to the program.
     private final Map<Doubt, OffsetForLeaderEpochResponse.Partition> cuts = new LinkedHashMap<>();
 
-    /// A position of which the leader of `currentEpoch` is asked. Its answer counts while the reading holds this very
-    /// object.
+    /// A pending validation with the leader of `currentEpoch`. Its response applies only while the [ReadPosition] still
+    /// refers to this instance.
     record Doubt(ReadPosition reading, int currentEpoch) {}
 
     /// @param hasPolicy whether `auto.offset.reset` lets the consumer move by itself
@@ -68,7 +68,7 @@ final class TruncationCheck {
 
     private void failed(List<Doubt> doubts, Throwable why) {
         if (why instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION) {
-            // A broker that cannot be asked is believed.
+            // If the broker does not support the request, the positions count as valid.
             for (Doubt each : doubts) each.reading().checked(each.currentEpoch());
             return;
         }
@@ -135,9 +135,9 @@ final class TruncationCheck {
         if (!topics.isEmpty()) fetcher.askPicture(List.copyOf(topics));
     }
 
-    /// Tells of all logs that were found cut. Unless the program seeks, they are checked and told of again.
+    /// Throws for all detected truncations. Unless the program seeks, they are detected and thrown again.
     ///
-    /// @throws Refused if there are any; its cause is what programs written for Kafka expect
+    /// @throws Refused with Kafka's `LogTruncationException` as its cause
     void tell() {
         if (cuts.isEmpty()) return;
         var positions = new LinkedHashMap<TopicPartition, Long>();

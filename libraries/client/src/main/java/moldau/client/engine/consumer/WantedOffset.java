@@ -5,13 +5,13 @@ import moldau.wire.Uuid;
 import moldau.wire.conversation.FetchSession;
 import moldau.wire.message.FetchRequest;
 
-/// From where on a partition is wanted. One thread: the consumer's.
+/// A partition's fetch offset in a fetch session. Only the consumer's thread uses it.
 final class WantedOffset extends FetchSession.Member {
     final TopicPartition of;
     private long nextOffset;
     private int nextEpoch;
 
-    // What was asked last.
+    // These are the values of the last fetch request.
     private long offset = ReadPosition.NOWHERE;
     private int leaderEpoch;
     private int bytes;
@@ -22,13 +22,13 @@ final class WantedOffset extends FetchSession.Member {
         this.of = of;
     }
 
-    /// The next request asks for this.
+    /// Sets the offset and leader epoch for the next fetch request.
     void next(long offset, int leaderEpoch) {
         nextOffset = offset;
         nextEpoch = leaderEpoch;
     }
 
-    /// What was asked for.
+    /// Returns the offset of the last fetch request.
     long offset() {
         return offset;
     }

@@ -10,18 +10,19 @@ import java.util.TreeMap;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
-/// Partitions in the hands of members, brought to where no member has two more than another who could take one.
+/// An assignment under construction. It is balanced when no member has two partitions more than another member that
+/// could take one of them.
 final class BalancedAssignment {
     private final List<Assignor.Member> members;
     private final Map<TopicPartition, String> free = new TreeMap<>();
     private final Map<String, Set<String>> topics = new HashMap<>();
     private final Map<String, LinkedHashSet<TopicPartition>> held = new HashMap<>();
-    /// Who had what was kept.
+    /// The previous owner of each partition that [#keep] has retained.
     private final Map<TopicPartition, String> owners = new HashMap<>();
-    /// Empty if they make no difference.
+    /// The racks of the partitions' replicas, which are empty if racks cannot affect the assignment.
     private final ReplicaRacks racks;
 
-    /// @param members in the order in which they come first
+    /// @param members in the order that breaks ties
     BalancedAssignment(List<Assignor.Member> members, Map<String, Integer> counts, ReplicaRacks racks) {
         this.members = members;
         for (Assignor.Member each : members) {
@@ -38,7 +39,7 @@ final class BalancedAssignment {
         return held.get(member.memberId());
     }
 
-    /// Leaves a partition where it is, if it still exists and is still wanted there.
+    /// Leaves a partition with its previous owner, if it still exists and the member still subscribes to its topic.
     void keep(TopicPartition partition, String member) {
         boolean isWanted = free.containsKey(partition) && mayHave(member, partition);
         if (!isWanted) return;
@@ -51,7 +52,7 @@ final class BalancedAssignment {
         return topics.get(member).contains(partition.topic());
     }
 
-    /// Gives each partition that nobody has to whoever has the fewest.
+    /// Gives each unassigned partition to the subscriber with the fewest partitions.
     void fill() {
         for (TopicPartition each : free.keySet()) {
             String taker = poorest(each);
@@ -60,7 +61,8 @@ final class BalancedAssignment {
         free.clear();
     }
 
-    /// @return of several the first that is near it; null if nobody wants it
+    /// Returns the subscriber with the fewest partitions, or null if the topic has none. A tie goes to the first member
+    /// in a replica's rack.
     private String poorest(TopicPartition partition) {
         String poorest = null;
         boolean isNear = false;
@@ -75,7 +77,8 @@ final class BalancedAssignment {
         return poorest;
     }
 
-    /// Moves partitions from those who have more. Each move makes the sum of squares smaller, so it ends.
+    /// Moves partitions to members that have fewer. This terminates, because each move lowers the sum of the squared
+    /// partition counts.
     void even() {
         boolean moved = true;
         while (moved) {
@@ -96,18 +99,18 @@ final class BalancedAssignment {
         return moved;
     }
 
-    /// Moves partitions to members that are near them, as far as the balance stays. Each step leaves that sum of
-    /// squares as it is and fewer partitions far away, so it ends.
+    /// Moves partitions to members in their replicas' racks, without worsening the balance. This terminates, because
+    /// each move keeps the sum of the squared counts and leaves fewer cross-rack partitions.
     void bringNear() {
         if (racks.byPartition().isEmpty()) return;
-        // What is on the move anyway goes first: it costs nobody a partition.
+        // Partitions that change their owner anyway are tried first, because moving them revokes nothing more.
         while (bringNear(false) || bringNear(true)) even();
     }
 
     private boolean bringNear(boolean takesAway) {
         boolean moved = false;
         for (Assignor.Member from : members) {
-            // Partitions of one topic in the same racks fare alike, and a search that fails is a long one.
+            // A failed search is expensive, so it is not repeated for partitions with the same topic and racks.
             var hopeless = new HashSet<List<Object>>();
             for (TopicPartition each : List.copyOf(of(from))) {
                 if (racks.isNear(each, from) || !takesAway && isKept(each, from)) continue;
@@ -124,7 +127,7 @@ final class BalancedAssignment {
         return member.memberId().equals(owners.get(partition));
     }
 
-    /// Gives a partition to a member near it that has one less, or that gives one in return.
+    /// Gives a partition to a member in a replica's rack that has one partition fewer, or that can swap one for it.
     private boolean handOver(TopicPartition partition, Assignor.Member from, boolean takesAway) {
         for (Assignor.Member to : members) {
             if (!racks.isNear(partition, to) || !mayHave(to.memberId(), partition)) continue;
@@ -141,7 +144,8 @@ final class BalancedAssignment {
         return false;
     }
 
-    /// @return one that is no farther from the taker than from the giver, nearer if there is such; null if none is
+    /// Chooses a partition to swap back whose rack locality gets no worse, and preferably better. It returns null if
+    /// there is none.
     private TopicPartition inReturn(Assignor.Member giver, Assignor.Member taker, boolean takesAway) {
         TopicPartition found = null;
         int best = -1;

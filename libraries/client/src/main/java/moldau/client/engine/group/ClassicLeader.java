@@ -21,16 +21,16 @@ import moldau.wire.Errors;
 import moldau.wire.message.JoinGroupResponse;
 import moldau.wire.message.SyncGroupRequest;
 
-/// What the leader of a classic group does for one generation: it shares the partitions out, and watches whether
-/// the topics are still as they were then. On the consumer's thread.
+/// The work of a classic group's leader in one generation: it computes the assignment, and watches for metadata changes
+/// that need a rebalance. It runs on the consumer's thread.
 final class ClassicLeader {
     private final ConsumerContext context;
     private final List<Assignor.Member> members = new ArrayList<>();
-    /// What the members want, topics that are not there included.
+    /// The topics that any member subscribes to, including those that do not exist.
     private final Set<String> wanted = new TreeSet<>();
-    /// Partitions by topic; null until they are shared out.
+    /// The partition count of each topic at the time of the assignment, or null before it.
     private Map<String, Integer> sharedOut;
-    /// Where their replicas were then; empty if no member names a rack.
+    /// The replicas of each partition at the time of the assignment. It is empty if no member has a rack.
     private Map<TopicPartition, Set<Integer>> replicasThen = Map.of();
     private long askedMs;
 
@@ -44,12 +44,12 @@ final class ClassicLeader {
         try {
             return GroupBytes.subscription(row.memberId(), row.groupInstanceId(), row.metadata());
         } catch (Malformed e) {
-            // One member of a strange kind must not keep the others from reading.
+            // A member with an unreadable subscription gets no partitions, so that it cannot block the others.
             return new Assignor.Member(row.memberId(), row.groupInstanceId(), List.of(), List.of(), -1, null);
         }
     }
 
-    /// Asks about the topics that members want.
+    /// Refreshes the metadata of all subscribed topics.
     CompletableFuture<Void> learn() {
         return context.leaders().refresh(List.copyOf(wanted));
     }
@@ -63,7 +63,7 @@ final class ClassicLeader {
         return rows;
     }
 
-    /// A static leader that is back leaves all as it is, and goes on watching (KIP-814).
+    /// Skips the assignment for a static leader that has rejoined, but still watches the metadata (KIP-814).
     List<SyncGroupRequest.Assignment> keep() {
         note(counts(wanted));
         return List.of();
@@ -97,7 +97,7 @@ final class ClassicLeader {
         return replicas;
     }
 
-    /// A broker that is away has no rack.
+    /// Maps replicas to their racks. Brokers that are missing from the metadata are left out.
     private Map<TopicPartition, Set<String>> racks(Map<TopicPartition, Set<Integer>> replicas) {
         var racks = new HashMap<TopicPartition, Set<String>>();
         replicas.forEach((partition, brokers) -> {
@@ -109,16 +109,17 @@ final class ClassicLeader {
         return racks;
     }
 
-    /// Both sides are seen with the brokers of now, so that one that restarts does not make the group join anew.
+    /// Compares the racks of the old and the current replicas. Both use the current broker list, so that a broker's
+    /// restart causes no rebalance.
     private boolean haveRacksChanged() {
         return !racks(replicas()).equals(racks(replicasThen));
     }
 
-    /// Asks about the topics if it is time. One that was not there is asked for again and again, for it may be made
+    /// Refreshes the topics' metadata periodically, and more often while a topic is missing, because it may be created
     /// at any moment.
     ///
-    /// @param own what this member wants now
-    /// @param changed runs in a later poll, if the group has to share out anew
+    /// @param own this member's current subscription
+    /// @param changed runs in a later poll if a rebalance is needed
     void watch(Supplier<List<String>> own, Runnable changed) {
         if (sharedOut == null) return;
         long nowMs = context.links().nowMs();

@@ -2,7 +2,8 @@ package moldau.client.engine.group;
 
 import moldau.wire.Errors;
 
-/// One member of a classic group, as a machine: eats what was heard and says what to do. No I/O.
+/// The state machine of a classic group's member. It takes responses and timer ticks, and returns the next step. It
+/// does no I/O.
 ///
 /// ```
 ///   OUT --find--> OUT --join--> JOINING --sync--> SYNCING --assigned--> IN
@@ -10,8 +11,8 @@ import moldau.wire.Errors;
 ///    +------- refused, disconnected, generation gone -+--- heartbeat ----+
 /// ```
 ///
-/// A member whose heartbeat is answered with REBALANCE_IN_PROGRESS goes on beating until it joins
-/// again, so that it keeps its place while records are still worked on.
+/// After REBALANCE_IN_PROGRESS the member keeps sending heartbeats until it rejoins, so that its session stays alive
+/// while the program still processes records.
 final class ClassicMembership {
     private static final int NO_GENERATION = -1;
 
@@ -27,19 +28,19 @@ final class ClassicMembership {
         enum Plain implements Step {
             NOTHING,
             FIND_COORDINATOR,
-            /// Give up what is held, then join.
+            /// Revoke partitions as the rebalance protocol requires, and send JoinGroup.
             JOIN,
-            /// Share out, if it is the leader's turn, and sync.
+            /// Send SyncGroup, after computing the assignment if this member is the leader.
             SYNC,
-            /// What came with the sync is now ours.
+            /// Apply the assignment from the SyncGroup response.
             TAKE,
             HEARTBEAT,
             LEAVE,
-            /// What is held belongs to others.
+            /// Drop all partitions as lost, because other members may own them.
             LOSE
         }
 
-        /// It cannot go on.
+        /// Report an error that is not retriable.
         record Fail(short code) implements Step {}
     }
 
@@ -81,9 +82,9 @@ final class ClassicMembership {
         return state == State.OUT && coordinatorKnown && !finding && nowMs >= notBeforeMs;
     }
 
-    /// Asked for on every poll.
+    /// Returns the next step. It is called on every poll.
     ///
-    /// @param wantsIn false for one that only commits
+    /// @param wantsIn false to find the coordinator without joining
     Step polled(long nowMs, boolean wantsIn) {
         if (finding || nowMs < notBeforeMs) return Step.Plain.NOTHING;
         if (!coordinatorKnown) {
@@ -110,7 +111,9 @@ final class ClassicMembership {
         if (state != State.IN) state = State.OUT;
     }
 
-    /// @param memberId as the coordinator calls us, also with MEMBER_ID_REQUIRED (KIP-394)
+    /// Handles a JoinGroup response.
+    ///
+    /// @param memberId the id from the coordinator, which also comes with MEMBER_ID_REQUIRED (KIP-394)
     Step joined(short error, String memberId, int generation, long nowMs) {
         if (state != State.JOINING) return Step.Plain.NOTHING;
         switch (error) {
@@ -138,11 +141,11 @@ final class ClassicMembership {
         return Step.Plain.TAKE;
     }
 
-    /// Asked for by a timer, also while records are worked on.
+    /// Returns the next step. A timer calls this, also while the program processes records.
     Step ticked(long nowMs, long lastPollMs) {
         if (generation == NO_GENERATION || state == State.JOINING) return Step.Plain.NOTHING;
-        // A coordinator that moves while records are worked on has to hear of us before the session ends. Nobody
-        // gains by our leaving while there is none to tell.
+        // If the coordinator moves between polls, the new one needs a heartbeat before the session expires. The poll
+        // timeout is not checked meanwhile, because there is no coordinator to send LeaveGroup to.
         if (!coordinatorKnown) return polled(nowMs, false);
         if (nowMs - lastPollMs > pollMsMax) {
             state = State.OUT;
@@ -159,7 +162,7 @@ final class ClassicMembership {
         return beatAtMs;
     }
 
-    /// @param generation that the heartbeat was for
+    /// Handles the response to a heartbeat that was sent in `generation`.
     Step beaten(short error, int generation, long nowMs) {
         beating = false;
         // During a rebalance the next poll may be far off, and only the new coordinator can keep the session alive.
@@ -170,23 +173,23 @@ final class ClassicMembership {
     /// The coordinator has answered a heartbeat or a commit of that generation.
     Step told(short error, int generation, long nowMs) {
         if (error == Errors.NONE || generation != this.generation) return Step.Plain.NOTHING;
-        // What was heard while joining is about the generation that ends.
+        // An error that arrives while rejoining concerns the old generation, so it is ignored.
         if (state != State.IN) return Step.Plain.NOTHING;
         return refused(error, nowMs);
     }
 
-    /// Joins again: what the group is about has changed.
+    /// Makes the member rejoin, for example because its subscription or the metadata has changed.
     void rejoin() {
         if (state == State.IN) state = State.OUT;
     }
 
-    /// The member could not do its part in joining, and begins again.
+    /// Abandons a join that has failed on the client's side. The member joins again after a backoff.
     void abandon(long nowMs) {
         state = State.OUT;
         notBeforeMs = nowMs + backoffMs;
     }
 
-    /// Not a member any more, by its own will.
+    /// Resets the membership after the member has left the group voluntarily.
     void left() {
         state = State.OUT;
         generation = NO_GENERATION;

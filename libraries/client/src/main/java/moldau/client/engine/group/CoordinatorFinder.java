@@ -26,14 +26,15 @@ public final class CoordinatorFinder {
         this.context = context;
     }
 
-    /// Null while it is not known.
+    /// Returns the coordinator's address, or null while it is unknown.
     public Endpoint known() {
         return known;
     }
 
-    /// Looks once, unless it is known. All who ask meanwhile share the search, and two searches are a backoff apart.
+    /// Returns the coordinator, with one FindCoordinator lookup if it is unknown. Concurrent callers share the lookup,
+    /// and lookups are a backoff apart.
     ///
-    /// @return exceptionally with [Unreachable] if no broker answers, or with [Refused]
+    /// @return a future that fails with [Unreachable] if no broker responds, or with [Refused]
     public synchronized CompletableFuture<Endpoint> find() {
         if (known != null) return CompletableFuture.completedFuture(known);
         if (search == null) {
@@ -100,22 +101,22 @@ public final class CoordinatorFinder {
         }
     }
 
-    /// The broker at `at` is silent or does not coordinate the group. One that was found since stays known.
+    /// Marks the coordinator as unknown after a failure at `at`, unless another one has been found since.
     public synchronized void forget(Endpoint at) {
         if (known != null && known.equals(at)) known = null;
     }
 
-    /// Whether an error says that another broker has to be asked.
+    /// Returns whether the error requires a new coordinator lookup.
     public static boolean hasMoved(short error) {
         return error == Errors.NOT_COORDINATOR || error == Errors.COORDINATOR_NOT_AVAILABLE;
     }
 
-    /// Whether it is worth asking again after that.
+    /// Returns whether the failure is retriable.
     public static boolean passes(Throwable why) {
         return why instanceof Unreachable || why instanceof Refused refused && Errors.retriable(refused.code());
     }
 
-    /// What a request came to, as something to throw.
+    /// Converts a request's failure to an unchecked exception.
     public static RuntimeException unchecked(Throwable why) {
         return why instanceof RuntimeException e ? e : new IllegalStateException(why);
     }

@@ -6,8 +6,8 @@ import moldau.client.Assignor;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
 
-/// A consumer's place in its group, by whichever protocol it keeps it. On the consumer's thread, unless said
-/// otherwise.
+/// A consumer's group membership, independent of the group protocol. Methods run on the consumer's thread unless they
+/// say otherwise.
 public interface GroupMember {
     /// Makes the member for a consumer that is being opened.
     @FunctionalInterface
@@ -15,50 +15,50 @@ public interface GroupMember {
         GroupMember member(ConsumerContext context, CoordinatorFinder coordinator, HeldPartitions held);
     }
 
-    /// Wants to be in the group, for these.
+    /// Subscribes to these topics.
     void subscribe(List<String> topics);
 
-    /// As above, sharing out in no other way than this.
+    /// Subscribes with `only` as the sole assignor.
     ///
-    /// @param topics is asked each time the group shares out, and now and then whether that is due
+    /// @param topics is called at each rebalance, and periodically to see whether one is needed
     void subscribe(Supplier<List<String>> topics, Assignor only);
 
-    /// As above, for all topics that match an expression of RE2, as the broker sees it.
+    /// Subscribes to an RE2 regular expression, which the broker evaluates.
     void subscribe(String expression);
 
     boolean isSubscribed();
 
-    /// The topics wanted now.
+    /// Returns the subscribed topics.
     List<String> topics();
 
-    /// Has the group share out anew, where members can ask for that.
+    /// Requests a rebalance, if the protocol lets members do so.
     void rejoin();
 
-    /// Whether the group is not just sharing out, so that commits are taken.
+    /// Returns whether the member is in the group and not rejoining, so that its commits are accepted.
     boolean isSettled();
 
-    /// The generation or epoch in which it commits; -1 if it is no member.
+    /// Returns the generation or member epoch for commits, or -1 if the consumer is not a member.
     int generation();
 
-    /// Empty if it is none.
+    /// Returns the member id, which is empty if the consumer is not a member.
     String memberId();
 
     /// Null for a dynamic member.
     String instanceId();
 
-    /// In whose name a commit is made that the program asks for now.
+    /// Returns the member id and generation for a commit that the program makes now.
     CommitIdentity identity();
 
-    /// In whose name a commit is sent now that was asked for as `asked`. Callable from any thread.
+    /// Returns the identity with which to send a commit that was queued with `asked`. Any thread may call this.
     CommitIdentity renewed(CommitIdentity asked);
 
-    /// What a commit was answered, where it concerns the membership. Callable from any thread.
+    /// Handles a commit's error, as far as it affects the membership. Any thread may call this.
     void commitRefused(short error, CommitIdentity sent);
 
-    /// Asked for on every poll.
+    /// Advances the membership. It is called on every poll.
     void polled();
 
-    /// Wants out, and waits until the group knows, but not beyond the deadline.
+    /// Unsubscribes, and waits until the deadline for the coordinator to confirm that the member has left.
     void unsubscribe(GroupMembershipOperation how, long deadlineMs);
 
     void close();

@@ -22,11 +22,11 @@ import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse.Assignment;
 import moldau.wire.message.Response;
 
-/// A place in a group that its broker shares out (KIP-848): does what [HeartbeatMembership] says. The member gives up
-/// what it is not to have, reads what is new, and says so with the next heartbeat.
+/// A member of a consumer group (KIP-848), which carries out the decisions of [HeartbeatMembership]. It revokes and
+/// adds partitions as the broker assigns them, and acknowledges that in the next heartbeat.
 ///
-/// Heartbeats go on while records are worked on, so the machine is only touched under its lock. Partitions change
-/// hands on the consumer's thread, in a poll.
+/// Heartbeats continue between polls, so the state machine is used only under its lock. The assignment changes only on
+/// the consumer's thread, in a poll.
 public final class HeartbeatMember implements GroupMember {
     private static final int TICK_MS = 100;
 
@@ -38,7 +38,7 @@ public final class HeartbeatMember implements GroupMember {
     private final String instanceId;
     private final String memberId;
     private final HeartbeatSender<ConsumerGroupHeartbeatRequest> sender;
-    /// What is to be read and is not yet, or not all of it; null if nothing is due.
+    /// The target assignment that is not fully applied yet, or null if there is none.
     private Assignment target;
     private long targetMs;
     /// How often the names of the target's topics were asked for, and when that is done again.
@@ -106,7 +106,7 @@ public final class HeartbeatMember implements GroupMember {
         return locked(membership::topics);
     }
 
-    /// The broker alone decides when; it can only be asked sooner.
+    /// Only brings the next heartbeat forward, because in this protocol the broker decides when to rebalance.
     @Override
     public void rejoin() {
         synchronized (membership) {
@@ -210,8 +210,8 @@ public final class HeartbeatMember implements GroupMember {
         askNamesMs = heardMs;
     }
 
-    /// Takes what the member is to read. Topics come by their ids; one whose name is not learnt at the first asking
-    /// does not hold up the others, and is asked for again and again.
+    /// Applies the target assignment, which names topics by id. A topic whose name the first metadata request does not
+    /// resolve is retried, without delaying the others.
     private void approach() {
         Assignment aimed = target;
         if (!locked(() -> membership.isTarget(aimed))) {

@@ -6,8 +6,8 @@ import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest.TopicPartitions;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 
-/// One member of a group that its broker shares out (KIP-848), as a machine: it says when a heartbeat is due and
-/// what is in it, and eats the answers. No I/O.
+/// The state machine of a consumer group's member (KIP-848). It decides when a heartbeat is sent and what it contains,
+/// and handles the responses. It does no I/O.
 ///
 /// ```
 ///   UNSUBSCRIBED --subscribe--> JOINING --answered--> IN --fenced, or no poll--> EXPELLED
@@ -15,12 +15,13 @@ import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 ///                                  +------------------ partitions dropped ----------+
 /// ```
 ///
-/// A heartbeat says only what changed since the one before. All is said again after one that failed, for nobody knows
-/// what the coordinator has heard; it answers such a one with the whole assignment.
+/// A heartbeat has only the fields that changed since the previous one. After a failure all fields are sent, because
+/// the coordinator may have missed some. It responds to such a heartbeat with the full assignment.
 final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartbeatRequest> {
     private static final int JOINS = 0;
     private static final int LEAVES = -1;
-    /// A static member keeps its partitions until its session ends (KIP-345).
+    /// The member epoch with which a static member leaves temporarily. It keeps its partitions until its session
+    /// expires (KIP-345).
     private static final int IS_AWAY = -2;
 
     enum State {
@@ -30,18 +31,18 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         EXPELLED
     }
 
-    /// What follows from an answer.
+    /// The action that a heartbeat response requires.
     enum Outcome {
         NOTHING,
-        /// The partitions of the answer are to be read.
+        /// Apply the assignment in the response.
         TAKE,
-        /// What is held belongs to others.
+        /// Drop all partitions as lost, because other members may own them.
         LOSE,
         /// The program has to be told of the error.
         FAIL
     }
 
-    /// What a member says that may change.
+    /// The fields of a heartbeat that can change.
     private record Said(List<String> topics, String expression, List<TopicPartitions> owned) {}
 
     private final ConsumerGroupHeartbeatRequest introduction;
@@ -50,7 +51,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     private int epoch = JOINS;
     private int tenure;
     private Said truth = new Said(List.of(), "", List.of());
-    /// Null when all has to be said.
+    /// The fields as they were last sent, or null if the next heartbeat must include all fields.
     private Said said;
     private boolean hasHadExpression;
     /// Whether the coordinator may know this member.
@@ -61,7 +62,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     private long beatAtMs;
     private long notBeforeMs = Long.MIN_VALUE;
 
-    /// @param introduction all that never changes: ids, rack, assignor and the time that a rebalance may take
+    /// @param introduction a heartbeat with the constant fields: ids, rack, assignor and rebalance timeout
     HeartbeatMembership(ConsumerGroupHeartbeatRequest introduction, long backoffMs) {
         this.introduction = introduction;
         this.backoffMs = backoffMs;
@@ -75,8 +76,8 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         return truth.topics;
     }
 
-    /// -1 while it has not joined. One that was expelled goes by its last epoch until it has dropped its partitions,
-    /// so that a transaction cannot commit their offsets as those of no member.
+    /// Returns the member epoch, or -1 before joining. An expelled member reports its last epoch until it has dropped
+    /// its partitions, because a transactional commit with -1 would not be fenced.
     int epoch() {
         return epoch > JOINS ? epoch : -1;
     }
@@ -90,7 +91,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         };
     }
 
-    /// An epoch passes whenever the group changes. A commit goes with the newest if nothing was given up since.
+    /// Updates a queued commit to the current member epoch, unless the member has given up partitions since.
     CommitIdentity renewed(CommitIdentity asked) {
         return state == State.IN && asked.generation() > JOINS && asked.tenure() == tenure ? identity() : asked;
     }
@@ -102,7 +103,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         if (state == State.UNSUBSCRIBED) state = State.JOINING;
     }
 
-    /// The member reads these and no others.
+    /// Sets the owned partitions that the next heartbeat reports.
     void owns(List<TopicPartitions> owned) {
         if (state != State.IN) return;
         if (!truth.owned.stream().allMatch(each -> keeps(owned, each))) tenure++;
@@ -117,7 +118,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
                 each.topicId().equals(before.topicId()) && each.partitions().containsAll(before.partitions()));
     }
 
-    /// Has the next heartbeat leave at once.
+    /// Schedules the next heartbeat for now.
     void hurry(long nowMs) {
         beatAtMs = Math.min(beatAtMs, nowMs);
     }
@@ -153,7 +154,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
                 .withSubscribedTopicNames(null).withSubscribedTopicRegex(null).withTopicPartitions(null);
     }
 
-    /// No answer came to `request`, or one that is an error.
+    /// Handles a heartbeat that got no response or an error. The next one includes all fields.
     @Override
     public void failed(ConsumerGroupHeartbeatRequest request, long nowMs) {
         if (request != unanswered) return;
@@ -163,7 +164,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     }
 
     Outcome answered(ConsumerGroupHeartbeatRequest request, ConsumerGroupHeartbeatResponse answer, long nowMs) {
-        // It was sent by the member that this one was before it left.
+        // The response is stale if the member has left the group since it sent the request.
         if (request != unanswered) return Outcome.NOTHING;
         short error = answer.errorCode();
         if (error != Errors.NONE) {
@@ -184,14 +185,14 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         return Outcome.TAKE;
     }
 
-    /// Whether that is still what the member is to read.
+    /// Returns whether this is still the member's target assignment.
     boolean isTarget(ConsumerGroupHeartbeatResponse.Assignment assignment) {
         return assignment == target;
     }
 
-    /// The program has not polled for too long.
+    /// Handles an exceeded `max.poll.interval.ms`.
     ///
-    /// @return what tells the coordinator; null if the member is not in the group anyway
+    /// @return the leaving heartbeat, or null if the member is not in the group
     @Override
     public ConsumerGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
@@ -199,15 +200,17 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         return farewell(introduction.instanceId() != null);
     }
 
-    /// What was lost is not read any more, so the member may join again.
+    /// Lets an expelled member rejoin, now that it has dropped its lost partitions.
     void dropped() {
         if (state != State.EXPELLED) return;
         state = State.JOINING;
         epoch = JOINS;
     }
 
-    /// @param isBack whether the member's partitions are to wait for it, which only those of a static member can
-    /// @return what tells the coordinator; null if it does not know the member
+    /// Ends the membership.
+    ///
+    /// @param isBack whether a static member leaves only temporarily, and keeps its partitions
+    /// @return the leaving heartbeat, or null if the coordinator does not know the member
     ConsumerGroupHeartbeatRequest unsubscribe(boolean isBack) {
         boolean wasKnown = isKnown;
         out(State.UNSUBSCRIBED);

@@ -29,7 +29,7 @@ public final class HeartbeatSender<Q extends Request> {
     private final int pollMsMax;
     private volatile long lastPollMs;
     private volatile boolean isFinding;
-    /// What the next poll throws. The member is silent until then.
+    /// The exception that the next poll throws. No heartbeats are sent until then.
     private volatile RuntimeException failure;
     private volatile boolean isClosed;
     private boolean isTicking;
@@ -85,7 +85,7 @@ public final class HeartbeatSender<Q extends Request> {
         if (isClosed) return;
         links.loop().at(links.nanosIn(tickMs), this::tick);
         Endpoint at = coordinator.known();
-        // Nobody gains by the member's leaving while there is no coordinator to tell.
+        // The poll timeout is not enforced while there is no coordinator to send the leaving heartbeat to.
         boolean stays = at == null || links.nowMs() - lastPollMs <= pollMsMax;
         Q farewell;
         synchronized (schedule) {
@@ -112,7 +112,7 @@ public final class HeartbeatSender<Q extends Request> {
             find();
             return;
         }
-        // Under the lock, so that it is not overtaken by the heartbeat that leaves.
+        // The heartbeat is sent under the lock, so that a leaving heartbeat cannot overtake it.
         synchronized (schedule) {
             Q request = schedule.beat(nowMs);
             if (request == null) return;

@@ -3,24 +3,24 @@ package moldau.client.engine.group;
 import java.util.Collection;
 import moldau.client.TopicPartition;
 
-/// What a membership means to the consumer: the partitions that it reads for its group. On the consumer's thread.
-/// What the program's listener throws passes through these calls.
+/// The interface through which a group member changes the consumer's assignment. It is called on the consumer's thread,
+/// and propagates the rebalance listener's exceptions.
 public interface HeldPartitions {
-    /// What is read now.
+    /// Returns the currently assigned partitions.
     Collection<TopicPartition> owned();
 
-    /// Reads these and no others.
+    /// Replaces the assignment.
     ///
-    /// @param taken runs when that is so, which is in a later poll if the listener fails
+    /// @param taken runs once the assignment is applied, which is in a later poll if the listener throws
     void take(Collection<TopicPartition> partitions, Runnable taken);
 
-    /// Gives up all, with a last chance to commit.
+    /// Revokes all partitions, with a last chance to commit.
     void giveUp();
 
     /// Does what [#giveUp] does, but keeps the partitions of these topics.
     void keepOnly(Collection<String> topics);
 
-    /// Drops all, for others may read them already.
+    /// Drops all partitions as lost, because other members may already own them.
     void lose();
 
     /// Whether commits are on their way that would fail if the member went on to another generation now. The member

@@ -8,7 +8,7 @@ import java.util.Set;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
-/// The racks in which partitions have replicas, for sharing them out to members that are near (KIP-881).
+/// The racks of each partition's replicas, for rack-aware assignment (KIP-881).
 record ReplicaRacks(Map<TopicPartition, Set<String>> byPartition) {
     Set<String> of(TopicPartition partition) {
         return byPartition.getOrDefault(partition, Set.of());
@@ -18,8 +18,8 @@ record ReplicaRacks(Map<TopicPartition, Set<String>> byPartition) {
         return member.rack() != null && of(partition).contains(member.rack());
     }
 
-    /// Whether it makes a difference who gets which of the partitions: they lie in different racks, and a member is
-    /// in one of those.
+    /// Returns whether racks can affect the assignment: the partitions differ in their racks, and a member is in one of
+    /// those racks.
     boolean matter(Collection<TopicPartition> partitions, Collection<Assignor.Member> members) {
         var ofMembers = new HashSet<String>();
         for (Assignor.Member each : members) if (each.rack() != null) ofMembers.add(each.rack());

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import moldau.client.Assignor;
 import moldau.client.TopicPartition;
 
-/// Shares partitions out evenly, then near their replicas, and leaves as many as that allows with those who read them
-/// now. The same names and bytes as in Apache's clients, so that it does not matter who leads.
+/// The sticky assignors. They aim for balance first, then rack locality, and then the fewest moves. Their names and
+/// user data match Apache's clients, so that either client can lead a mixed group.
 public final class StickyAssignment implements Assignor {
     private static final int NO_GENERATION = -1;
     private static final int NAME_BYTES_MAX = 249;
@@ -21,8 +21,8 @@ public final class StickyAssignment implements Assignor {
     private Share last;
     private int lastGeneration = NO_GENERATION;
 
-    /// @param isCooperative whether members go on reading while the group joins anew; else they tell the leader what
-    ///     they had, since they have given it up by then
+    /// @param isCooperative whether members keep their partitions during a rebalance; otherwise they report their
+    ///     previous assignment in the user data
     public StickyAssignment(boolean isCooperative) {
         this.isCooperative = isCooperative;
     }
@@ -68,11 +68,11 @@ public final class StickyAssignment implements Assignor {
         return out.putInt(lastGeneration).array();
     }
 
-    /// What a member had, and in which generation.
+    /// A member's previous assignment and its generation.
     private record Had(List<TopicPartition> partitions, int generation) {
         static final Had NOTHING = new Had(List.of(), NO_GENERATION);
 
-        /// @param data as [#userData] writes it; whoever sent what is none is taken to have had nothing
+        /// Parses the format of [#userData]. Malformed data counts as no previous assignment.
         static Had read(byte[] data) {
             if (data == null) return NOTHING;
             ByteBuffer in = ByteBuffer.wrap(data);
@@ -117,7 +117,7 @@ public final class StickyAssignment implements Assignor {
         var shares = new LinkedHashMap<String, Share>();
         for (Member each : sorted) {
             var its = new ArrayList<TopicPartition>(balance.of(each));
-            // Who is to have it gets it once the other has let go, when the group joins anew.
+            // A partition that another member still owns is assigned in the next rebalance, after it has been revoked.
             if (isCooperative) its.removeIf(one -> isWithAnother(one, each, sorted));
             its.sort(null);
             shares.put(each.memberId(), new Share(its, null));
@@ -130,7 +130,8 @@ public final class StickyAssignment implements Assignor {
         return false;
     }
 
-    /// Who had each partition last. Of two who say so in the same generation neither counts.
+    /// Returns each partition's owner in the latest generation. If two members claim it in that generation, neither
+    /// counts.
     private Map<TopicPartition, String> owners(List<Member> members) {
         var owners = new TreeMap<TopicPartition, String>();
         var generations = new TreeMap<TopicPartition, Integer>();

@@ -8,8 +8,8 @@ import java.util.function.BiPredicate;
 import moldau.client.Assignor.Member;
 import moldau.client.TopicPartition;
 
-/// Shares out topics that have the same readers and as many partitions. Who gets a number gets it of all these topics,
-/// so that they can be joined; each member gets as many numbers as any other, or one more.
+/// Range assignment for topics with the same subscribers and partition count. A member gets the same partition numbers
+/// in all these topics, so that they can be joined. The members' counts differ by at most one.
 final class TopicRanges {
     private final List<String> topics;
     private final List<Member> takers;
@@ -19,7 +19,7 @@ final class TopicRanges {
     /// How many members may still get one more than the others.
     private int extras;
 
-    /// @param takers in the order in which they choose
+    /// @param takers the subscribers, in the order in which they get partitions
     TopicRanges(List<String> topics, List<Member> takers, int count) {
         this.topics = topics;
         this.takers = takers;
@@ -29,7 +29,7 @@ final class TopicRanges {
         free.set(0, count);
     }
 
-    /// @param shares is added to, by member id
+    /// Assigns all partitions, and adds them to `shares` by member id.
     void shareOut(ReplicaRacks racks, Map<String, List<TopicPartition>> shares) {
         if (topics.stream().anyMatch(topic -> racks.matter(partitions(topic), takers))) {
             give(shares, (member, number) -> member.rack() == null
@@ -45,7 +45,7 @@ final class TopicRanges {
         return all;
     }
 
-    /// Lets each member in turn take the lowest numbers that suit it, until it has its share.
+    /// Gives each member in order the lowest free partition numbers that pass `suits`, up to its quota.
     private void give(Map<String, List<TopicPartition>> shares, BiPredicate<Member, Integer> suits) {
         int least = count / takers.size();
         for (int i = 0; i < takers.size(); i++) {

@@ -68,7 +68,7 @@ public final class ClientRegistry implements AutoCloseable {
                 new KafkaMetricsContext(namespace, ConfigVariables.under(CONTEXT, settings)));
     }
 
-    /// For sensors, where values come seldom enough.
+    /// Returns the underlying registry, for values that are recorded rarely enough to afford a sensor.
     public Metrics metrics() {
         return metrics;
     }
@@ -78,7 +78,7 @@ public final class ClientRegistry implements AutoCloseable {
         return Collections.unmodifiableMap(metrics.metrics());
     }
 
-    /// @param tags names and values, in turns
+    /// @param tags alternating names and values
     public MetricGroup group(String name, String... tags) {
         return new MetricGroup(metrics, time, name, tags);
     }

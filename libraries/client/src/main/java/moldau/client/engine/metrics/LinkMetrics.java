@@ -5,10 +5,10 @@ import java.util.function.DoubleSupplier;
 import moldau.client.net.LinkTally;
 import moldau.client.net.Links;
 
-/// What every client shows of its connections and of the loop that serves them, under Kafka's names.
+/// The metrics of a client's connections and event loop, under Kafka's names.
 ///
-/// The loop is not timed as it runs: the time that it has worked is its thread's time on a processor, which the
-/// system keeps anyway, and all the rest counts as waiting.
+/// The loop is not instrumented. Its working time is its thread's CPU time, which the operating system tracks anyway,
+/// and the rest counts as waiting.
 public final class LinkMetrics {
     private final Links links;
     private volatile long beganNanos;
@@ -53,7 +53,8 @@ public final class LinkMetrics {
         return loop == null ? 0 : links.nowNanos() - beganNanos;
     }
 
-    /// NaN where the system does not tell. A loop that is lent may have worked before it was ours.
+    /// Returns the event loop's CPU time, or NaN if it is unavailable. It is capped at the client's age, because a
+    /// shared loop may be older.
     private double workedNanos() {
         if (loop == null) return 0;
         long nanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(loop.threadId());

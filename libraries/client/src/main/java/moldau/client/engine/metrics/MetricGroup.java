@@ -35,13 +35,13 @@ public final class MetricGroup {
         return metrics.metricName(name, group, description, tags);
     }
 
-    /// A number as it is now, or a total if its name ends so. NaN says that it is not known.
+    /// Adds a gauge, or a counter if the name ends in `-total`. NaN means that the value is unknown.
     public MetricGroup gauge(String name, String description, DoubleSupplier value) {
         if (name.endsWith("-total")) return add(name, description, CumulativeSum.over(value));
         return add(name, description, (Measurable) (_, _) -> value.getAsDouble());
     }
 
-    /// A text, or a number that is no `Double`.
+    /// Adds a gauge whose value is not a `Double`, such as a string.
     public MetricGroup value(String name, String description, Supplier<?> value) {
         return add(name, description, (Gauge<Object>) (_, _) -> value.get());
     }
@@ -51,17 +51,18 @@ public final class MetricGroup {
         return gauge(name + "-total", description, counter).rate(name + "-rate", description + " Per second.", counter);
     }
 
-    /// By how much a counter has grown a second, recently.
+    /// Adds the recent per-second rate of a counter.
     public MetricGroup rate(String name, String description, DoubleSupplier counter) {
         return add(name, description, new RecentGrowth(counter, null, time.milliseconds()));
     }
 
-    /// How much one counter has recently grown for each step of another: bytes a request. NaN if there was no step.
+    /// Adds the ratio of two counters' recent growth, such as bytes per request. It is NaN if `count` has not grown.
     public MetricGroup average(String name, String description, DoubleSupplier sum, DoubleSupplier count) {
         return add(name, description, new RecentGrowth(sum, count, time.milliseconds()));
     }
 
-    /// The greatest of the values that the result is told, recently. Unlike the others it costs a sensor.
+    /// Adds the recent maximum of the values passed to the returned consumer. Unlike the other metrics, it needs a
+    /// sensor.
     public DoubleConsumer max(String name, String description) {
         MetricName full = name(name, description);
         Sensor sensor = metrics.sensor(full.toString());
@@ -70,7 +71,7 @@ public final class MetricGroup {
         return sensor::record;
     }
 
-    /// A name that is taken keeps its metric.
+    /// Adds a metric, unless one with this name exists.
     public MetricGroup add(String name, String description, MetricValueProvider<?> provider) {
         MetricName full = name(name, description);
         metrics.addMetricIfAbsent(full, null, provider);

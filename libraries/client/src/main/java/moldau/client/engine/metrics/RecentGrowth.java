@@ -6,10 +6,10 @@ import java.util.function.DoubleSupplier;
 import moldau.client.common.metrics.Measurable;
 import moldau.client.common.metrics.MetricConfig;
 
-/// How a counter has grown over the last windows, by the second or by the steps of another counter.
+/// A counter's growth over the last sample windows, per second or per increment of another counter.
 ///
-/// Whoever counts pays nothing for it: readings are noted when the metric is read. So one that is read more seldom
-/// than its windows last tells of the time since it was read last.
+/// The counters are sampled only when the metric is read, so counting costs nothing extra. If reads are further apart
+/// than the windows, the value covers the time since the last read.
 final class RecentGrowth implements Measurable {
     private static final int READINGS_A_WINDOW = 4;
 
@@ -19,7 +19,7 @@ final class RecentGrowth implements Measurable {
 
     private record CounterReading(long atMs, double count, double steps) {}
 
-    /// @param steps null for seconds
+    /// @param steps the counter to divide by, or null for a per-second rate
     RecentGrowth(DoubleSupplier counter, DoubleSupplier steps, long nowMs) {
         this.counter = counter;
         this.steps = steps;

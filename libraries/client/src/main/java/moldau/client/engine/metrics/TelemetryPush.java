@@ -35,9 +35,10 @@ import org.slf4j.LoggerFactory;
 /// any thread; the work is done on the client's loop.
 public final class TelemetryPush implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TelemetryPush.class);
-    /// The names in subscriptions are the protocol's.
+    /// The prefix of metric names in telemetry subscriptions, which the protocol prescribes.
     private static final String DOMAIN = "org.apache.kafka.";
-    /// A client that lives for less asks nothing, unless its id is wanted.
+    /// The delay before the first telemetry request, so that a short-lived client sends none unless its instance id is
+    /// requested.
     private static final long FIRST_MS = 2_000;
     private static final int INTERVAL_MS_LEAST = 100;
     private static final byte UNCOMPRESSED = 0;
@@ -127,12 +128,12 @@ public final class TelemetryPush implements AutoCloseable {
 
     private void subscribed(GetTelemetrySubscriptionsResponse answer) {
         failures = 0;
-        // A broker need not repeat an id that it was told.
+        // The response may have a zero instance id if the request already had one.
         subscription = answer.clientInstanceId().isZero()
                 ? answer.withClientInstanceId(subscription.clientInstanceId()) : answer;
         instanceId.complete(new Uuid(subscription.clientInstanceId().high(), subscription.clientInstanceId().low()));
         if (answer.requestedMetrics().isEmpty()) after(intervalMs(), this::subscribe);
-        // Clients that were started together are not to push together.
+        // The first push has jitter, so that clients that started together do not push together.
         else after(intervalMs() / 2 + links.random().below(intervalMs()), this::push);
     }
 
@@ -195,7 +196,7 @@ public final class TelemetryPush implements AutoCloseable {
         return name.toLowerCase(Locale.ROOT).replace('-', '.');
     }
 
-    /// The broker knows the client's id from the connection.
+    /// Converts a metric's tags. The client id is left out, because the broker knows it from the connection.
     private static Map<String, String> tags(MetricName name) {
         var tags = new TreeMap<String, String>();
         name.tags().forEach((key, value) -> tags.put(key.replace('-', '_'), String.valueOf(value)));

@@ -1,2 +1,2 @@
-/// How a client shows what it counts under Kafka's names, at the cost of a counter.
+/// Publishes a client's plain counters as metrics under Kafka's names.
 package moldau.client.engine.metrics;

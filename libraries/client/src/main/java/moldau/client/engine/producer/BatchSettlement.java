@@ -4,8 +4,8 @@ import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.batch.Sequence;
 
-/// What follows from a broker's answer for one batch: it is over, or goes again, whole or in halves. Guarded by the
-/// [Accumulator]'s monitor.
+/// Decides from a produce response whether a batch is finished, retried or split. The [Accumulator]'s monitor guards
+/// it.
 final class BatchSettlement {
     private final Links links;
     private final SendLimits limits;
@@ -22,7 +22,7 @@ final class BatchSettlement {
         this.observer = observer;
     }
 
-    /// @return whether it is over; else the batch waits to be sent again
+    /// Returns true if the batch has succeeded or finally failed, and false if it is queued for a retry.
     boolean settle(BatchOutcome outcome) {
         ProducerBatch batch = outcome.batch();
         if (outcome.failure() == null) {
@@ -55,12 +55,13 @@ final class BatchSettlement {
         return false;
     }
 
-    /// Behind another batch that failed, one that is out of order only has to wait for that. Else a number is lost.
+    /// Returns whether a batch with a sequence error may be retried. Behind a failed earlier batch, it only has to wait
+    /// for that batch's retry. Otherwise the sequence has a gap.
     private boolean mayFindItsPlace(BatchOutcome outcome) {
         ProducerBatch batch = outcome.batch();
         boolean first = batch.lane.ready.isEmpty() || batch.lane.ready.peekFirst().tries == 0;
         boolean isUnwritten = batch.triesUnwritten == batch.tries - 1;
-        // All before it are written, so the batches that wait or are under way are later ones, and cannot help.
+        // If all earlier batches are acknowledged, the queued and in-flight ones are later and cannot fill the gap.
         boolean isNext = isUnwritten && batch.sequence == batch.lane.writtenEnd;
         boolean loses = isNext || first && batch.lane.underWay == 0;
         // An earlier try may have written it: after a restart, Apache Kafka knows only a producer's last batch, and
@@ -71,7 +72,7 @@ final class BatchSettlement {
         if (mayBeThere) return false;
         batch.isUncertain = false;
         if (loses) identity.lose();
-        // A number that was lost cannot be made good within a transaction.
+        // A gap in the sequence numbers cannot be repaired within a transaction.
         return limits.idempotent() && (limits.transactionalId() == null || !identity.isLost());
     }
 
@@ -87,7 +88,8 @@ final class BatchSettlement {
         return error == Errors.UNKNOWN_TOPIC_ID || error == Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    /// The topic or its segments take less than `batch.size`: this try wrote nothing of the batch.
+    /// Returns whether the batch exceeded the topic's message or segment size, in which case this attempt wrote
+    /// nothing.
     private static boolean isTooLarge(short error) {
         return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
     }

@@ -5,17 +5,17 @@ import moldau.client.Unreachable;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 
-/// What came of a question to a coordinator.
+/// The result of a request to a coordinator.
 ///
-/// @param failure [Refused], or [Unreachable] if no answer came; null if all is well
-/// @param producerId with the epoch: who the producer is from now on, where the answer says so
-/// @param offersEpochs whether the cluster gives each transaction an epoch of its own by now (KIP-890)
+/// @param failure [Refused], [Unreachable] if no response came, or null on success
+/// @param producerId the producer id to use from now on, with the epoch, if the response has them
+/// @param offersEpochs whether the cluster bumps the epoch with each transaction (KIP-890)
 record CoordinatorAnswer(RuntimeException failure, long producerId, short producerEpoch, boolean offersEpochs) {
     static CoordinatorAnswer failed(RuntimeException failure) {
         return new CoordinatorAnswer(failure, Batch.NO_PRODUCER_ID, Batch.NO_PRODUCER_EPOCH, false);
     }
 
-    /// Whether the request may have arrived, or may still arrive at any time.
+    /// Returns whether no response came, so that the request may have been applied or may still be.
     boolean isSilence() {
         return failure instanceof Unreachable;
     }

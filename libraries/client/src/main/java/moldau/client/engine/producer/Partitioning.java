@@ -14,10 +14,9 @@ import moldau.client.config.ProducerSettings;
 import moldau.client.net.Leaders;
 import moldau.wire.batch.Batch;
 
-/// Which partition a record goes to that names none: its key decides, as with every Kafka client.
-/// Records without a key fill a batch of one partition and then go on to another (KIP-480), rather to
-/// one that takes them fast (KIP-794), and if asked for to one that is led in the client's rack
-/// (KIP-1123). Guarded by the [Accumulator]'s monitor.
+/// Chooses the partition of a record that names none. A key is hashed, as in Kafka. Records without a key stick to one
+/// partition for a batch (KIP-480), preferring partitions with short queues (KIP-794) and, if configured, leaders in
+/// the client's rack (KIP-1123). The [Accumulator]'s monitor guards it.
 final class Partitioning {
     private static final String IN_TURNS = "org.apache.kafka.clients.producer.RoundRobinPartitioner";
 
@@ -32,7 +31,7 @@ final class Partitioning {
     private final Random random;
     private final LongSupplier nowNanos;
     private final Map<String, Sticky> sticky = new HashMap<>();
-    /// What has placed the latest record; null if its key or its sender did.
+    /// The sticky state that chose the last record's partition, or null if its key or the program did.
     private Sticky latest;
 
     /// Where records without a key go for now, and how many bytes went there.
@@ -41,7 +40,7 @@ final class Partitioning {
         long bytes = Integer.MAX_VALUE;
     }
 
-    /// @param racks of brokers
+    /// @param racks returns a broker's rack by its id
     Partitioning(Settings settings, IntFunction<String> racks, Random random, LongSupplier nowNanos) {
         inTurns = settings.isGiven(ProducerSettings.PARTITIONER_CLASS);
         ignoresKeys = settings.get(ProducerSettings.PARTITIONER_IGNORE_KEYS);
@@ -66,8 +65,10 @@ final class Partitioning {
                 + " which knows " + IN_TURNS + "; name the partition of each record instead");
     }
 
-    /// @param lanes to partitions of the topic that were written to
-    /// @param size of the record, at most
+    /// Returns the record's partition.
+    ///
+    /// @param lanes the batch queues of the topic's partitions that have been written to
+    /// @param size an upper bound of the record's size
     int of(Event event, Leaders.Topic topic, Map<Integer, BatchQueue> lanes, int size) {
         latest = null;
         if (event.partition() >= 0) return event.partition();
@@ -85,14 +86,14 @@ final class Partitioning {
         return here.partition;
     }
 
-    /// The latest record has taken so many bytes of its batch. Its estimate would leave batches of small records half
-    /// empty.
+    /// Charges the last record's actual size to its sticky partition. The estimated size would leave batches of small
+    /// records half empty.
     void took(int bytes) {
         if (latest != null) latest.bytes += bytes;
     }
 
-    /// One of two at random, the one for which fewer batches wait: so none is flooded, and nobody has to
-    /// compare all.
+    /// Chooses the next sticky partition. Adaptive partitioning takes the shorter queue of two random partitions, which
+    /// spreads the load without comparing all queues.
     private int another(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
         int one = available(topic, lanes);
         if (!isAdaptive) return one;
@@ -104,7 +105,8 @@ final class Partitioning {
         return lane == null ? 0 : lane.ready.size();
     }
 
-    /// Passes over partitions whose batches have waited for too long; if all have, over none.
+    /// Returns a random partition, skipping those whose oldest batch has exceeded the availability timeout unless all
+    /// have.
     private int available(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
         int near = rack == null ? -1 : inRack(topic, lanes);
         if (near >= 0) return near;
@@ -122,14 +124,14 @@ final class Partitioning {
         return oldest != null && nowNanos.getAsLong() - oldest.bornNanos > availableNanos;
     }
 
-    /// Any of those that are led in the client's rack and take records; -1 if there is none.
+    /// Returns a random available partition whose leader is in the client's rack, or -1 if there is none.
     private int inRack(Leaders.Topic topic, Map<Integer, BatchQueue> lanes) {
         int[] near = IntStream.range(0, topic.partitions())
                 .filter(each -> rack.equals(racks.apply(topic.leader(each))) && !isStuck(lanes.get(each))).toArray();
         return near.length == 0 ? -1 : near[random.below(near.length)];
     }
 
-    /// That one, or the next that somebody leads.
+    /// Returns the first partition from `first` on that has a leader, or `first` if none has.
     private static int withLeader(Leaders.Topic topic, int first) {
         for (int i = 0; i < topic.partitions(); i++) {
             int partition = (first + i) % topic.partitions();

@@ -15,11 +15,11 @@ import moldau.wire.batch.Head;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 
-/// Puts batches on the wire: compresses them, sends them once, reads what became of each. On the loop, without the
-/// lock: nobody else touches a batch that has left.
+/// Compresses batches, sends them in one produce request, and reads each batch's result. It runs on the event loop
+/// without the lock, because no other thread touches a batch in flight.
 final class ProduceRequests {
     private static final short WITHOUT_IDS_MAX = 12;
-    /// Later versions make a partition take part in the transaction (KIP-890).
+    /// The last Produce version that does not implicitly add the partition to the transaction (KIP-890).
     private static final short SHARED_EPOCH_MAX = 11;
 
     private final Links links;
@@ -27,7 +27,7 @@ final class ProduceRequests {
     private final SendLimits limits;
     private final ProducerIdentity identity;
     private final SendObserver observer;
-    /// Until when brokers have told this producer to wait. Read by any thread.
+    /// The end of each broker's throttle time. Any thread may read it.
     private final Map<Integer, Long> heldUntilNanos = new ConcurrentHashMap<>();
 
     /// A request's worth of batches for one broker.
@@ -43,7 +43,7 @@ final class ProduceRequests {
         this.observer = observer;
     }
 
-    /// For how long a quota still keeps a broker from reading what this producer sends; 0 if it does not.
+    /// Returns the remaining throttle time of a broker, or 0.
     long heldNanos(int broker, long nowNanos) {
         Long until = heldUntilNanos.get(broker);
         return until == null ? 0 : Math.max(0, until - nowNanos);

@@ -20,17 +20,17 @@ import moldau.wire.batch.BatchBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A producer as its two faces see it: the side of the program's threads, which hand records in and wait for room, for
-/// a flush, for the end. The loop's side is [BatchSender].
+/// The application threads' side of a producer, shared by the plain API and Kafka's. It appends records, and waits for
+/// buffer memory, flushes and close. [BatchSender] is the event loop's side.
 ///
-/// A face first has each record [admitted][#admit]. Then it is [appended][#append], or else the face says that it has
-/// [#failed] or was [#withdrawn], before the program hears of that.
+/// The caller first passes each record through [#admit]. Then it calls [#append], or else [#failed] or [#withdrawn]
+/// before it reports the failure to the program.
 public final class ProducerEngine {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerEngine.class);
 
-    /// Whose ways are kept where they differ.
+    /// The API that uses the engine, which selects the behaviour where the APIs differ.
     public enum Face {
-        /// A transaction begins with its first record. What is not there is told at once.
+        /// A transaction begins with its first record. Unreachable brokers and missing partitions fail a send at once.
         PLAIN,
         /// A transaction begins with its first record. Brokers and partitions are waited for.
         STREAMS,
@@ -66,12 +66,14 @@ public final class ProducerEngine {
                 : new TransactionMachine(limits.transactionalId(), face != Face.KAFKA);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
         links.failure().onFailure(this::abandon);
-        // A broker that refuses a write with acks=0 can only close the connection, when nothing waits for an answer.
+        // With acks=0 a broker can report an error only by closing the connection, so that triggers a metadata refresh.
         if (limits.acks() == 0) links.tally().onClosed(inUse::doubt);
     }
 
-    /// @param lent a world whose first loop is the producer's; null for one of its own
-    /// @throws IllegalArgumentException if settings contradict each other, or ask for what is not there
+    /// Creates an engine.
+    ///
+    /// @param lent an existing [World] whose first event loop the producer uses, or null to create one
+    /// @throws IllegalArgumentException if the settings are contradictory or unsupported
     public static ProducerEngine open(Face face, World lent, Settings settings, SendObserver observer) {
         Partitioning.check(settings);
         SendLimits limits = SendLimits.of(settings, face);
@@ -91,7 +93,7 @@ public final class ProducerEngine {
         return links;
     }
 
-    /// @throws IllegalStateException if this producer has none, or is closed
+    /// @throws IllegalStateException if this producer is not transactional, or is closed
     public TransactionDriver transactions() {
         if (machine == null) throw new IllegalStateException("This producer has no transactions: set transactional.id");
         checkOpen();
@@ -103,7 +105,7 @@ public final class ProducerEngine {
         return limits.transactionalId();
     }
 
-    /// Of a producer with transactions. It can also be asked when the producer is closed.
+    /// Returns a transactional producer's id and epoch, even after it is closed.
     public TransactionDriver.ProducerEpoch epoch() {
         return sender.transactions.epoch();
     }
@@ -117,19 +119,19 @@ public final class ProducerEngine {
         return isClosing.get();
     }
 
-    /// A record is on its way in: no transaction commits until it is known what became of it.
+    /// Registers a record with the transaction, which cannot commit until the record's result is known.
     ///
-    /// @return the turn of its transaction, for what is said of it later
+    /// @return the transaction's local number, which later calls for this record pass as `turn`
     /// @throws TransactionFailure if the transaction has failed
-    /// @throws IllegalStateException if it is not the time for records
+    /// @throws IllegalStateException if the producer's state does not allow a send
     public long admit() {
         checkOpen();
         return machine == null ? 0 : sender.transactions.admit(face != Face.KAFKA);
     }
 
-    /// A record is not appended, and the program will hear of that by its future or callback only.
+    /// Fails the transaction for a record that was not appended, and whose error goes only to its future or callback.
     ///
-    /// @param turn below 0 if it was not even admitted
+    /// @param turn the result of [#admit], or negative if the record was not admitted
     public void failed(long turn, RuntimeException why) {
         if (machine == null) return;
         synchronized (gathered) {
@@ -138,7 +140,7 @@ public final class ProducerEngine {
         }
     }
 
-    /// A record is not appended, and `send` will throw.
+    /// Unregisters a record for which `send` will throw, without failing the transaction.
     public void withdrawn(long turn) {
         if (machine == null) return;
         synchronized (gathered) {
@@ -147,10 +149,10 @@ public final class ProducerEngine {
         }
     }
 
-    /// Waits until a topic is known, for a face that wants that before it has a record's bytes.
+    /// Waits for a topic's metadata, for callers that need it before serializing.
     ///
-    /// @param partition that it must have; below 0 for any
-    /// @return for how many milliseconds
+    /// @param partition a partition that must exist, or negative for any
+    /// @return the milliseconds waited
     public long awaitTopic(String topic, int partition) {
         if (topics.known(topic, partition) != null) return 0;
         long beganMs = links.nowMs();
@@ -158,11 +160,11 @@ public final class ProducerEngine {
         return links.nowMs() - beganMs;
     }
 
-    /// Copies a record into a batch; then `receipt` will hear of it, and otherwise not. Blocks up to `max.block.ms` in
-    /// all, for what must be known of the topic and while `buffer.memory` is full.
+    /// Copies a record into a batch. `receipt` is called only if that succeeds. It blocks up to `max.block.ms` in
+    /// total, for metadata and while `buffer.memory` is full.
     ///
-    /// @param waitedMs of that time, before
-    /// @return false if there was no room in time: see [#noRoom]
+    /// @param waitedMs how much of that time the caller has already used
+    /// @return false if the buffer stayed full: see [#noRoom]
     /// @throws RuntimeException [Refused], [Unreachable] or [TransactionFailure]
     public boolean append(long turn, Event event, Receipt receipt, long waitedMs) {
         long size = BatchBuilder.sizeMaxOf(event.key(), event.value(), event.headers());
@@ -220,7 +222,7 @@ public final class ProducerEngine {
     }
 
     private boolean awaitRoom(long turn, long size, long timeoutMs) {
-        // Only the loop makes room: in a callback it would wait for itself.
+        // Only the event loop frees buffer memory, and callbacks run on it, so waiting there would deadlock.
         if (isInCallback()) return false;
         long beganNanos = links.nowNanos();
         waitingForRoom++;
@@ -242,7 +244,7 @@ public final class ProducerEngine {
         }
     }
 
-    /// What to tell of a record that [#append] had no room for.
+    /// Returns the error message for a record that [#append] found no buffer memory for.
     public String noRoom() {
         return "no room for a record within " + (isInCallback() ? "a callback, which cannot wait"
                 : limits.blockMs() + " ms") + ": buffer.memory of " + limits.bufferBytes() + " bytes is full";
@@ -268,7 +270,7 @@ public final class ProducerEngine {
         }
     }
 
-    /// Lets what is held leave now, rather than when it has waited for `linger.ms`.
+    /// Sends the buffered records now, without waiting for `linger.ms`.
     public void sendNow() {
         synchronized (gathered) {
             if (gathered.isEmpty()) return;
@@ -277,9 +279,9 @@ public final class ProducerEngine {
         }
     }
 
-    /// As above, and nothing waits for `linger.ms` until that is done.
+    /// Sends the buffered records, and ignores `linger.ms` until they are done.
     ///
-    /// @return when all that was appended before is written or has failed, and its receipts have heard so
+    /// @return a future that completes when the receipts of all earlier records have been called
     public CompletableFuture<Void> flush() {
         synchronized (gathered) {
             CompletableFuture<Void> told = gathered.allTold();
@@ -294,14 +296,14 @@ public final class ProducerEngine {
         }
     }
 
-    /// Flushes, ends a transaction that is open, and lets go. In a callback nothing is waited for.
+    /// Flushes, ends an open transaction, and closes the connections. From a callback it does not wait.
     ///
-    /// @param timeoutMs what takes longer is given up
-    /// @return false if it was closed before
+    /// @param timeoutMs the time after which unfinished records fail
+    /// @return false if the producer was already closed
     public boolean close(long timeoutMs) {
         if (isClosing.getAndSet(true)) return false;
         if (isInCallback()) {
-            // Nothing leaves any more, but what has an answer by now is told in order, by the loop.
+            // Nothing more is sent, but the event loop still runs the callbacks of finished batches in order.
             stop();
             Thread.ofVirtual().start(this::letGo);
             return true;
@@ -360,7 +362,7 @@ public final class ProducerEngine {
         try {
             links.close();
         } finally {
-            // Whatever the loop did not get to.
+            // This thread runs the callbacks that the event loop did not run before it stopped.
             List<BatchOutcome> finished;
             synchronized (gathered) {
                 finished = gathered.takeFinished();

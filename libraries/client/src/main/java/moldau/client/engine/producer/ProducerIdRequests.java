@@ -29,7 +29,7 @@ final class ProducerIdRequests {
         this.alarm = alarm;
     }
 
-    /// Whether batches can be numbered; asks for what is missing. Under the lock.
+    /// Returns whether the producer has an id, and requests one if records need it. The caller holds the lock.
     boolean haveId() {
         if (identity.isKnown(gathered)) return true;
         if (!gathered.isEmpty() && identity.wantsAsking()) {
@@ -51,7 +51,7 @@ final class ProducerIdRequests {
             if (failure == null && answer.errorCode() == Errors.NONE) {
                 identity.become(answer.producerId(), answer.producerEpoch());
             } else {
-                // The next record asks again: a right that is missing may be given meanwhile.
+                // The next record triggers a new request, because a missing ACL may be granted meanwhile.
                 identity.askAgain();
                 gathered.failAll(failure == null ? new Refused(answer.errorCode(), "producer id", null)
                         : failure instanceof RuntimeException e ? e : new IllegalStateException(failure));

@@ -11,13 +11,13 @@ import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.MetricGroup;
 
-/// What a producer counts, under Kafka's names and in its units. Nothing is done for a record that goes well: the
-/// engine tells of batches and requests.
+/// The producer's metrics, with Kafka's names and units. They are updated per batch and request, so a successful record
+/// costs nothing.
 public final class ProducerMetrics implements SendObserver {
     private static final double NANOS_A_MS = 1e6;
     private static final double NANOS_A_SECOND = 1e9;
 
-    /// What a program's threads spend time in.
+    /// The operations whose time on application threads is measured.
     public enum Timed {
         FLUSH("flush", "flush()"),
         INIT("txn-init", "initTransactions()"),
@@ -52,7 +52,7 @@ public final class ProducerMetrics implements SendObserver {
     private final Sensor latency;
     private final Sensor throttleTime;
 
-    /// What went to one topic, or to all.
+    /// The send counters of one topic, or of all topics.
     private static final class Flow {
         final LongAdder records = new LongAdder();
         final LongAdder bytes = new LongAdder();
@@ -105,7 +105,8 @@ public final class ProducerMetrics implements SendObserver {
         return sensor;
     }
 
-    /// Adds what is read off the engine, which is made after those who observe it.
+    /// Adds the metrics that read the engine's state. This is a separate step, because the engine is created after its
+    /// observer.
     public void watch(ProducerEngine engine, long bufferBytes) {
         LinkMetrics.register(group, engine.links());
         group.gauge("buffer-total-bytes", "The setting buffer.memory.", () -> bufferBytes)
@@ -134,7 +135,8 @@ public final class ProducerMetrics implements SendObserver {
         nanos[what.ordinal()].add(spentNanos);
     }
 
-    /// A record has failed before it was in a batch. Its topic gets no metrics for that: it may be a slip of the pen.
+    /// Counts a record that failed before it reached a batch. No topic metrics are created, because the name may be a
+    /// typo.
     public void refused(boolean isForLackOfRoom) {
         all.errors.increment();
         if (isForLackOfRoom) exhausted.increment();

@@ -1,7 +1,7 @@
 package moldau.client.engine.producer;
 
-/// Hears what a producer does, for metrics: once for a batch or a request, never for each record, so that it costs
-/// next to nothing. Called from any thread, some of it under the producer's lock: it must not block.
+/// Receives a producer's events for its metrics, once per batch or request and never per record. Calls come from any
+/// thread, some under the producer's lock, so they must not block.
 public interface SendObserver {
     SendObserver NOBODY = new SendObserver() {};
 

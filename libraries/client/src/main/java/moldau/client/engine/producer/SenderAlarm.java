@@ -4,7 +4,7 @@ import moldau.base.Loop;
 import moldau.base.Saturating;
 import moldau.base.Task;
 
-/// When the loop next looks for something to do: at once, or at a time. Guarded by the [Accumulator]'s monitor.
+/// Schedules the sender's next run on the event loop, at once or by a timer. The [Accumulator]'s monitor guards it.
 final class SenderAlarm {
     private static final long SOONEST_NANOS = 100_000;
 
@@ -25,7 +25,8 @@ final class SenderAlarm {
         loop.insist(turn);
     }
 
-    /// A bug in what follows an answer would end in a future that nobody looks at: the loop is to fail of it.
+    /// Rethrows a response handler's unexpected exception on the event loop. It would otherwise be lost in a future
+    /// that nobody reads.
     Void raise(Throwable bug) {
         loop.insist(() -> {
             throw new IllegalStateException("the producer failed while handling a response", bug);
@@ -33,17 +34,17 @@ final class SenderAlarm {
         return null;
     }
 
-    /// The loop is looking: what happens from now on needs another look.
+    /// Notes that the sender's run has begun, so that a later [#wake] schedules another.
     void awake() {
         isPosted = false;
     }
 
-    /// Whether the loop looks again anyway within so long.
+    /// Returns whether the timer already fires within `nanos`.
     boolean ringsWithin(long nanos, long nowNanos) {
         return timer != null && timerNanos - nowNanos > 0 && timerNanos - nowNanos <= nanos;
     }
 
-    /// On the loop.
+    /// Sets the timer, unless it already fires earlier. It is called on the event loop.
     ///
     /// @param inNanos `Long.MAX_VALUE` for never
     void set(long inNanos, long nowNanos) {

@@ -3,11 +3,11 @@ package moldau.client.engine.producer;
 import moldau.client.Event;
 import moldau.client.Receipt;
 
-/// One receipt for many records, so that a record on its way is bytes in a batch and no object: those would outlive
-/// young collections, and make the heap grow. Of records that follow each other in a batch, only the last is told of
-/// as written. One that is refused is read back from its batch, and gets a receipt of its own then.
+/// One receipt for many records. It avoids an object per in-flight record, which would survive young collections and
+/// grow the heap. For consecutive records in a batch, `written` is called only for the last. A failed record is read
+/// back from its batch, and gets a receipt of its own.
 public interface SharedReceipt extends Receipt {
-    /// A number to remember the record by that is being sent. Asked on the thread that sends it.
+    /// Returns a number that identifies the record being sent. It is called on the sending thread.
     long tag();
 
     /// The receipt of one of its records.

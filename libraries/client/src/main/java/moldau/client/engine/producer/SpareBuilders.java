@@ -3,10 +3,9 @@ package moldau.client.engine.producer;
 import java.util.ArrayDeque;
 import moldau.wire.batch.BatchBuilder;
 
-/// Builders that their batches need no more, with the arrays that they have grown to. Guarded by the [Accumulator]'s
-/// monitor.
+/// A pool of batch builders, which keep their grown buffers. The [Accumulator]'s monitor guards it.
 final class SpareBuilders {
-    /// Each may hold a compressor, whose memory is not counted.
+    /// The number of pooled builders is limited too, because each may hold a compressor whose memory is not counted.
     private static final int KEPT_MAX = 64;
     private static final long KEPT_BYTES_MAX = 16 << 20;
 

@@ -13,8 +13,8 @@ import moldau.wire.Errors;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
-/// What a producer has to know of a topic before it takes a record for it. Blocks the caller up to `max.block.ms`, and
-/// then throws [Refused] or [Unreachable].
+/// Gets the topic metadata that a producer needs before it accepts a record. It blocks up to `max.block.ms`, and then
+/// throws [Refused] or [Unreachable].
 public final class TopicLookup {
     private final Links links;
     private final Leaders leaders;
@@ -37,17 +37,18 @@ public final class TopicLookup {
         this.observer = observer;
     }
 
-    /// Does not block.
+    /// Returns a topic's cached metadata without blocking, or null if it has to be fetched.
     ///
-    /// @param partition that it must have; below 0 for any
-    /// @return null if it would have to be asked for
+    /// @param partition a partition that must exist, or negative for any
     public Leaders.Topic known(String name, int partition) {
         Leaders.Topic known = leaders.topic(name);
         return known != null && known.error() == Errors.NONE && known.partitions() > Math.max(partition, 0)
                 ? known : null;
     }
 
-    /// @param partition as above
+    /// Returns a topic's metadata, and fetches it if necessary.
+    ///
+    /// @param partition a partition that must exist, or negative for any
     public Leaders.Topic await(String name, int partition) {
         Leaders.Topic known = known(name, partition);
         if (known != null) return known;
@@ -77,7 +78,7 @@ public final class TopicLookup {
                 why = missing(name, partition);
             } catch (Unreachable silent) {
                 if (!isPatient || silent.isInterruption()) throw silent;
-                // The last look is cut short by the deadline, and says less than the one before.
+                // If the deadline cut this attempt short, the previous attempt's error is more informative.
                 if (why == null || links.nowMs() < deadlineMs) why = silent;
             }
             long leftMs = deadlineMs - links.nowMs();
@@ -88,7 +89,9 @@ public final class TopicLookup {
         }
     }
 
-    /// @throws Refused if it is in vain to ask again
+    /// Returns the retriable error for a topic or partition that the metadata lacks.
+    ///
+    /// @throws Refused if the lookup is not to be retried
     private Refused missing(String name, int partition) {
         Leaders.Topic heard = leaders.topic(name);
         if (heard != null && heard.error() == Errors.NONE && heard.partitions() > 0) {
@@ -107,7 +110,7 @@ public final class TopicLookup {
         if (!links.sleep(ms)) throw Unreachable.interrupted();
     }
 
-    /// Who leads and keeps the partitions of a topic, as of now.
+    /// Fetches the current leaders and replicas of a topic's partitions.
     public Cluster cluster(String topic) {
         long deadlineMs = deadlineMs();
         for (int tries = 1; ; tries++) {
@@ -129,11 +132,12 @@ public final class TopicLookup {
         return ClusterView.of((MetadataResponse) links.await(links.askSomebody(request, leaders.endpoints())));
     }
 
-    /// As above, asked for again only when something has changed, and as it was if nobody answers then.
+    /// Returns a cached result of [#cluster], which is fetched again when the topic's metadata has changed. If no
+    /// broker responds then, the old result is kept.
     public Cluster clusterKnown(String topic) {
         Leaders.Topic now = await(topic, -1);
         Seen seen = clusters.get(topic);
-        // In a callback the answer could not be read while it is waited for.
+        // A callback gets the cached result, because it runs on the event loop, which cannot wait for a response.
         if (seen != null && (seen.topic == now || links.loop().isCurrent())) return seen.cluster;
         try {
             seen = new Seen(now, cluster(topic));

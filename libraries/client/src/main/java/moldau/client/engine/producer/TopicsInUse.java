@@ -10,9 +10,8 @@ import moldau.client.config.ProducerSettings;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 
-/// The topics a producer writes to: what is known of them is asked for again in time, so that
-/// partitions added to them are written to, and what is not used any more is forgotten. Callable from
-/// any thread.
+/// Tracks the topics that a producer writes to. It refreshes their metadata periodically to discover new partitions,
+/// and forgets idle topics. It is thread-safe.
 final class TopicsInUse {
     private final Links links;
     private final Leaders leaders;
@@ -60,7 +59,7 @@ final class TopicsInUse {
         leaders.look(inUse).whenComplete((_, _) -> askLater());
     }
 
-    /// Nobody watches any more if there is none.
+    /// Forgets idle topics and returns the others. The periodic refresh stops if none is left.
     private synchronized List<String> inUse() {
         if (isClosed) usedMs.clear();
         for (String each : List.copyOf(usedMs.keySet())) {

@@ -22,13 +22,14 @@ import moldau.client.net.Links;
 import moldau.client.net.SearchPace;
 import moldau.wire.Errors;
 
-/// Runs a [TransactionMachine] in a producer: hands it the program's calls and has their threads wait, and carries out
-/// its effects on the loop. The machine is guarded by the [Accumulator]'s monitor.
+/// Runs a producer's [TransactionMachine]. It passes the program's calls to the machine, blocks their threads, and
+/// executes the machine's effects on the event loop. The [Accumulator]'s monitor guards the machine.
 ///
-/// Calls throw [TransactionFailure]; `IllegalStateException` at the wrong time; [Unreachable] after `max.block.ms`,
-/// and then what they began goes on.
+/// Calls throw [TransactionFailure], `IllegalStateException` in the wrong state, or [Unreachable] after `max.block.ms`.
+/// After a timeout the operation continues in the background.
 public final class TransactionDriver {
-    /// The markers of the transaction before are being written: they take no longer.
+    /// The backoff after CONCURRENT_TRANSACTIONS, which is short because the previous transaction's markers are written
+    /// quickly.
     private static final long CONCURRENT_MS = 20;
 
     /// Both are -1 before the producer is initialized.
@@ -105,7 +106,7 @@ public final class TransactionDriver {
         call(() -> machine.offerOffsets(kept, group), blockMs);
     }
 
-    /// The same call must send the same request in every process.
+    /// Sorts the offsets, so that the request does not depend on a map's iteration order.
     private static Map<TopicPartition, OffsetAndMetadata> sorted(Map<TopicPartition, OffsetAndMetadata> offsets) {
         return new TreeMap<>(Map.copyOf(offsets));
     }
@@ -130,12 +131,13 @@ public final class TransactionDriver {
         }
     }
 
-    /// Leaves no transaction open, if that can be done in time: readers would wait for its time-out.
+    /// Tries to end an open transaction on close, because `read_committed` consumers would otherwise wait for its
+    /// timeout.
     void end(long timeoutMs) {
         call(machine::close, Math.min(timeoutMs, blockMs));
     }
 
-    /// Nothing more is asked, and whoever still waits is let go. Under the lock.
+    /// Stops sending requests, and fails all waiting calls. The caller holds the lock.
     void close(RuntimeException why) {
         isClosed = true;
         machine.stop(why);
@@ -191,9 +193,9 @@ public final class TransactionDriver {
         }
     }
 
-    /// Does at once what changes the producer's batches. On the loop, under the lock.
+    /// Executes the machine's effects, on the event loop and under the lock. Those that change batches run at once.
     ///
-    /// @param afterwards gets what is to be done without the lock, when the records' fates have been told
+    /// @param afterwards receives the others, which run without the lock after the records' callbacks
     void advance(List<Runnable> afterwards) {
         for (TransactionEffect effect : machine.advance()) {
             switch (effect) {

@@ -7,18 +7,18 @@ import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.ReadingMember;
 
-/// What a [TransactionMachine] wants done, in the order in which it says so.
+/// An action that a [TransactionMachine] requests. Actions are executed in order.
 sealed interface TransactionEffect {
-    /// All records that the producer holds have failed, also those that are under way.
+    /// Fails all records that the producer holds, including those in flight.
     record DropRecords(RuntimeException why) implements TransactionEffect {}
 
-    /// Batches are numbered from 0 again, in this epoch.
+    /// Switches to this producer id and epoch, and restarts the sequence numbers at 0.
     record Renumber(long producerId, short producerEpoch) implements TransactionEffect {}
 
-    /// Asks a coordinator. Whatever comes of it, silence too, is told to [TransactionMachine#answered].
+    /// Sends a request to a coordinator. Any result, even a timeout, goes to [TransactionMachine#answered].
     ///
-    /// @param hasOwnEpoch whether the transaction has an epoch of its own, which the request's version says
-    /// @param after the error that it was last answered with, which wants a pause; 0 for a first try
+    /// @param hasOwnEpoch whether each transaction has its own epoch (KIP-890), which selects the request's version
+    /// @param after the previous attempt's error, which requires a backoff; 0 for a first attempt
     record Ask(Question question, long producerId, short producerEpoch, boolean hasOwnEpoch, short after)
             implements TransactionEffect {}
 
@@ -27,7 +27,7 @@ sealed interface TransactionEffect {
     /// @param failure null if it is done
     record Return(Call call, TransactionFailure failure) implements TransactionEffect {}
 
-    /// What a program waits for. Each is an object of its own, however like another it is.
+    /// A blocking call of the program. Calls are compared by identity.
     final class Call {
         /// The names are those of a producer's methods.
         enum Kind {
@@ -60,10 +60,11 @@ sealed interface TransactionEffect {
         }
     }
 
-    /// One request, without who asks.
+    /// The content of a coordinator request, without the producer id and epoch.
     sealed interface Question {}
 
-    /// Shuts out all producers of the same id that were before, and ends what they left open.
+    /// An InitProducerId request, which fences earlier producers of the transactional id and ends their open
+    /// transaction.
     record TakeOver() implements Question {}
 
     /// Asks for the next epoch, which is given only if nobody has taken over (KIP-360).

@@ -1,6 +1,6 @@
 package moldau.client.engine.producer;
 
-/// Why a transaction cannot go on, on its way from the engine to a face, which throws what its programs expect.
+/// A transaction's failure inside the engine. Each public API converts it to its own exceptions.
 public final class TransactionFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -17,7 +17,7 @@ public final class TransactionFailure extends RuntimeException {
         return (RuntimeException) getCause();
     }
 
-    /// Whether it had happened before the call that is refused for it.
+    /// Returns whether the transaction had already failed before the call that throws this.
     public boolean isEarlier() {
         return isEarlier;
     }

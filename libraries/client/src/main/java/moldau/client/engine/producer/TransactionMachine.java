@@ -28,8 +28,9 @@ import moldau.client.engine.producer.TransactionEffect.TakeOver;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 
-/// All that a producer knows of its transactions, and the only one who says whether a commit is possible. It does no
-/// I/O: calls of the program, fates of records and answers of coordinators come in, [#advance] gives effects out.
+/// The state machine of a producer's transactions, which alone decides whether a commit is possible. It does no I/O.
+/// Its inputs are the program's calls, the results of records and the coordinators' responses, and [#advance] returns
+/// the effects to execute.
 ///
 /// ```
 ///   NEW -> INITIALIZING -> READY -> OPEN -> COMMITTING -> (RENEWING) -> READY
@@ -39,31 +40,31 @@ import moldau.wire.batch.Batch;
 ///                                 ABORTING <-----'  -> (RENEWING) -> READY
 /// ```
 ///
-/// A record is counted from [#admit], before anything can go wrong with it, until exactly one of three events, and
-/// the coordinator is asked to commit only when none is left. Each event comes here before the program hears of it.
+/// A record is outstanding from [#admit], before anything can go wrong with it, until exactly one of three events. The
+/// commit is sent only when no record is outstanding. Each event is reported here before the program sees it.
 ///
-/// - [#written].
-/// - [#failed]: the program hears of it by a future or a callback, which it need not look at, so the transaction
-///   cannot commit. That is a record too large, an unknown topic, a full buffer, a late batch, a broker's refusal.
-/// - [#withdrawn]: `send` throws, as for what a serializer, a partitioner or an interceptor throws. The record never
-///   was in the transaction, and the program cannot miss that: it decides, as with Kafka's producer.
+/// - [#written]: the broker has acknowledged the record.
+/// - [#failed]: the error goes to a future or callback, which the program may ignore, so the transaction cannot commit.
+///   Examples are an oversized record, an unknown topic, a full buffer, a delivery timeout and a broker's error.
+/// - [#withdrawn]: `send` throws, for example because a serializer, a partitioner or an interceptor did. The record was
+///   never in the transaction and the program cannot miss that, so it decides, as with Kafka's producer.
 ///
-/// With `transaction.version` 2 each transaction has an epoch of its own (KIP-890): a partition takes part by being
-/// written to, and what comes late is refused. Below, the coordinator is told first what takes part (KIP-98), and a
-/// request that comes late would count for the next transaction: so where one may be about, the epoch is renewed.
+/// With `transaction.version` 2 each transaction has its own epoch (KIP-890): a write adds its partition implicitly,
+/// and delayed requests are rejected. With older versions partitions are added explicitly (KIP-98), and a delayed
+/// request would become part of the next transaction. So the epoch is bumped if a request may still be in flight.
 final class TransactionMachine {
     private enum Stage { NEW, INITIALIZING, READY, OPEN, ABORTABLE, COMMITTING, ABORTING, RENEWING, FATAL }
 
     private String subject;
-    /// Whether a transaction begins with its first record, and [#init] may come again: the plain face's way.
+    /// Whether a transaction begins with its first record and [#init] may be repeated, as in the plain API.
     private final boolean beginsItself;
     private final List<TransactionEffect> effects = new ArrayList<>();
     private Stage stage = Stage.NEW;
-    /// Why it is ABORTABLE or FATAL.
+    /// The cause of the ABORTABLE or FATAL stage.
     private RuntimeException failure;
-    /// The init, commit or abort whose result the program has not heard yet; until then it may only repeat it.
+    /// The init, commit or abort whose result the program has not received. Until it has, it may only repeat that call.
     private Call unheard;
-    /// The same, while it has no result.
+    /// The init, commit or abort that is still in progress.
     private Call running;
     private boolean isStopped;
 
@@ -72,26 +73,27 @@ final class TransactionMachine {
     private boolean hasOwnEpoch;
     /// Whether the program stores the epoch, so that another producer can commit in its place: see [#startOver].
     private boolean keepsEpoch;
-    /// Whether a request of this epoch may still be on its way, or a sequence number is lost.
+    /// Whether the epoch has to be bumped, because one of its requests may still be in flight or a sequence has a gap.
     private boolean isEpochSpoilt;
 
-    /// Numbers the transactions: news of an earlier one's records means nothing.
+    /// The local number of the current transaction, by which results of earlier transactions' records are ignored.
     private long turn;
     private int unsettled;
     private final Set<TopicPartition> wanted = new LinkedHashSet<>();
     private final Set<TopicPartition> partitions = new HashSet<>();
     private final Set<String> groups = new HashSet<>();
     private final ArrayDeque<CommitOffsets> offsets = new ArrayDeque<>();
-    /// Offers that were refused without the program's knowledge so far. A commit would lack their offsets.
+    /// The rejected calls of [#offerOffsets] whose result the program has not received. A commit would lack their
+    /// offsets.
     private final List<Return> refusedOffers = new ArrayList<>();
     /// Whether the coordinator may know of this transaction.
     private boolean isAnnounced;
-    /// Whether it was asked to commit: no record may follow.
+    /// Whether the commit has reached its EndTxn step, after which no record may be added.
     private boolean isSealed;
-    /// Whether another producer began it, so that this one does not know what takes part.
+    /// Whether another producer began the transaction, so that its partitions and groups are unknown here.
     private boolean isResumed;
 
-    /// One question at a time, so that none overtakes another.
+    /// The coordinator request in flight. There is at most one, so that requests cannot be reordered.
     private Question asked;
     private short lastError;
 
@@ -100,7 +102,8 @@ final class TransactionMachine {
         this.beginsItself = beginsItself;
     }
 
-    // What the program calls. A call at the wrong time throws IllegalStateException and changes nothing.
+    // These methods handle the program's calls. A call in the wrong stage throws IllegalStateException and changes
+    // nothing.
 
     Call init() {
         if (repeats(Call.Kind.INIT) && (running != null || !beginsItself)) return unheard;
@@ -193,9 +196,9 @@ final class TransactionMachine {
         return start(Call.Kind.ABORT, Stage.ABORTING);
     }
 
-    /// The producer is being closed: what is open is aborted, and what is being ended is ended.
+    /// Prepares for close: an open transaction is aborted, and a commit or abort in progress continues.
     ///
-    /// @return null if there is nothing to wait for
+    /// @return the call to wait for, or null
     Call close() {
         if (stage == Stage.OPEN || stage == Stage.ABORTABLE) {
             unheard = null;
@@ -204,13 +207,13 @@ final class TransactionMachine {
         return stage == Stage.COMMITTING || stage == Stage.ABORTING ? running : null;
     }
 
-    /// The producer is closed, whatever is open.
+    /// Fails everything that is still open, because the producer is closed.
     void stop(RuntimeException why) {
         isStopped = true;
         fail(why, true);
     }
 
-    /// The program has the result of a call. One that it stopped waiting for is not heard.
+    /// Notes that the program has received a call's result. It is not called if the program stopped waiting.
     void heard(Call call) {
         if (call == unheard) unheard = null;
         refusedOffers.removeIf(each -> each.call() == call);
@@ -255,11 +258,11 @@ final class TransactionMachine {
         return refused;
     }
 
-    // What becomes of records.
+    // These methods track the results of records.
 
-    /// A record is handed in.
+    /// Counts a new record as part of the transaction.
     ///
-    /// @return the turn that it belongs to, which all news of it names
+    /// @return the transaction's local number, which must accompany the record's result
     long admit() {
         if (beginsItself && stage == Stage.NEW) {
             throw new TransactionFailure(new IllegalStateException("initTransactions() comes first"), true, false);
@@ -267,7 +270,7 @@ final class TransactionMachine {
         if (beginsItself && (repeats(Call.Kind.INIT) || repeats(Call.Kind.ABORT))) {
             throw new TransactionFailure(aborted(), false, false);
         }
-        // What a callback sends while the commit waits for it goes with the record that it was called for.
+        // A record that a callback sends while the commit waits for outstanding records joins the same transaction.
         boolean joinsLate = beginsItself && stage == Stage.COMMITTING && !isSealed;
         if (!joinsLate) checkOpen("send()");
         unsettled++;
@@ -296,7 +299,8 @@ final class TransactionMachine {
         fail(why, why instanceof Refused refused && endsProducer(refused.code()));
     }
 
-    /// Whether a batch may leave for a partition now. If the coordinator has to hear of that first, it will.
+    /// Returns whether a batch may be sent to the partition now. If AddPartitionsToTxn is needed first, this schedules
+    /// it.
     boolean mayWrite(TopicPartition partition) {
         if (stage != Stage.OPEN && stage != Stage.COMMITTING) return false;
         if (hasOwnEpoch) isAnnounced = true;
@@ -314,8 +318,8 @@ final class TransactionMachine {
         return hasOwnEpoch;
     }
 
-    /// A leader that refuses an epoch is not among these: the transaction may only have timed out (KIP-588). The
-    /// abort finds out.
+    /// Returns whether the error is fatal. INVALID_PRODUCER_EPOCH from a leader is not, because the transaction may
+    /// only have timed out (KIP-588). The abort shows whether the producer is fenced.
     private static boolean endsProducer(short error) {
         return error == Errors.PRODUCER_FENCED || error == Errors.INVALID_PRODUCER_ID_MAPPING
                 || error == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
@@ -345,13 +349,15 @@ final class TransactionMachine {
         if (running == null) return;
         effects.add(new Return(running, result));
         running = null;
-        // All calls but an abort tell of a failure anyway, and an abort must not wait for a commit that is over.
+        // A failed call need not be repeated: later calls report the failure anyway, and an abort must be possible at
+        // once.
         if (result != null) unheard = null;
     }
 
-    // What is said to coordinators.
+    // These methods handle the requests to coordinators.
 
-    /// What is to be done by now. Comes after any number of events, when the program has been told of them.
+    /// Returns the pending effects. It is called after any number of events, once the program has been notified of
+    /// them.
     List<TransactionEffect> advance() {
         if (asked == null) {
             asked = nextQuestion();
@@ -401,7 +407,7 @@ final class TransactionMachine {
         else refused(question, answer.error(), answer.failure());
     }
 
-    /// The program may have given up meanwhile what the question was for.
+    /// Returns whether a request's response still matters. The program may have aborted meanwhile.
     private boolean isAwaited(Question question) {
         return switch (question) {
             case TakeOver _ -> stage == Stage.INITIALIZING;
@@ -439,7 +445,7 @@ final class TransactionMachine {
                 finish(new TransactionFailure(why, false, false));
             }
             case NextEpoch _ -> {
-                // The transaction has ended as it was asked to; it is the next one that cannot be had.
+                // The commit or abort has succeeded. Only the next transaction cannot begin.
                 finish(null);
                 fail(why, true);
             }
@@ -457,11 +463,12 @@ final class TransactionMachine {
     private void endRefused(boolean isCommit, short error, RuntimeException why) {
         boolean findsNone = error == Errors.INVALID_TXN_STATE;
         if (!isCommit && findsNone && !hasOwnEpoch && !isResumed && partitions.isEmpty() && groups.isEmpty()) {
-            // What should have begun the transaction has not arrived, so far.
+            // The request that starts the transaction has not reached the coordinator. An epoch bump fences it if it
+            // arrives late.
             stage = Stage.RENEWING;
             return;
         }
-        // These two say that it is not committed. After any other nobody knows, and an abort could promise nothing.
+        // These two errors prove that nothing was committed. Any other leaves the outcome unknown, and so is fatal.
         boolean isAborted = error == Errors.TRANSACTION_ABORTABLE || findsNone && hasOwnEpoch;
         fail(why, !(isCommit && isAborted));
     }

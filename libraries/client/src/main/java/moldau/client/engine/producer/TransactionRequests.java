@@ -44,8 +44,8 @@ import moldau.wire.message.Response;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
 
-/// Puts the questions of a [TransactionMachine] on the wire: finds the coordinator, asks it once, reads the answer.
-/// It decides nothing. On the producer's loop.
+/// Sends the requests of a [TransactionMachine]: it finds the coordinator, makes one attempt, and parses the response.
+/// It runs on the producer's event loop.
 final class TransactionRequests {
     private static final String FEATURE = "transaction.version";
     private static final int WITH_EPOCHS = 2;
@@ -65,10 +65,10 @@ final class TransactionRequests {
     private final ProducerIdentity identity;
     private final int timeoutMs;
     private final Map<Key, Endpoint> coordinators = new HashMap<>();
-    /// The transactional id of the latest question.
+    /// The transactional id of the latest request.
     private String id;
 
-    /// What has a coordinator.
+    /// A FindCoordinator key, which is a group id or a transactional id.
     private record Key(byte type, String name) {
         BrokerRole coordinatorAt(Endpoint at) {
             return BrokerRole.coordinator(at, type, name);
@@ -87,7 +87,7 @@ final class TransactionRequests {
         this.timeoutMs = timeoutMs;
     }
 
-    /// @return never exceptionally
+    /// Sends a request. The future never fails, because errors are part of its value.
     CompletableFuture<CoordinatorAnswer> ask(Ask ask) {
         if (!identity.transactionalId.equals(id)) {
             // Flink gives its producer a new id at every checkpoint.
@@ -237,7 +237,7 @@ final class TransactionRequests {
         return new CoordinatorAnswer(null, producerId, producerEpoch, links.feature(FEATURE) >= WITH_EPOCHS);
     }
 
-    /// @throws Refused for the partition that is why the others were not attempted
+    /// @throws Refused with the error of the partition that caused OPERATION_NOT_ATTEMPTED for the others
     private static short error(AddPartitionsToTxnResponse answer) {
         short error = Errors.NONE;
         for (var topic : answer.resultsByTopicV3AndBelow()) {

@@ -15,7 +15,7 @@ import moldau.client.net.Leaders;
 import moldau.wire.Errors;
 import moldau.wire.message.ShareGroupHeartbeatResponse.TopicPartitions;
 
-/// Which broker has which of the partitions that the group has given to this member. On the program's thread.
+/// Tracks the leaders of a share consumer's assigned partitions. It runs on the program's thread.
 final class AssignedLeaders {
     private final ConsumerContext context;
     private List<String> topics = List.of();
@@ -37,12 +37,13 @@ final class AssignedLeaders {
         isStale = true;
     }
 
-    /// An answer has shown that something is not where it was.
+    /// Marks the metadata as stale after a retriable error.
     void doubt() {
         isStale = true;
     }
 
-    /// By the ids of brokers. What is not known is left out and asked for.
+    /// Groups the assignment by leader id. Partitions without a known leader are left out, and trigger a metadata
+    /// refresh.
     SortedMap<Integer, Set<TopicIdPartition>> of(List<TopicPartitions> assignment) {
         var byLeader = new TreeMap<Integer, Set<TopicIdPartition>>();
         for (TopicPartitions each : assignment) {

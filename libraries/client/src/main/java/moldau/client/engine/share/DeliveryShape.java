@@ -4,7 +4,7 @@ import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// What a record that a share group delivers becomes, made where its bytes lie. What it throws, a poll throws.
+/// Converts a share group's records directly from the fetched bytes. The poll rethrows its exceptions.
 @FunctionalInterface
 public interface DeliveryShape<R> {
     /// @param at the record, borrowed until this returns

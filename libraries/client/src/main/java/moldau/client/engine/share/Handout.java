@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.common.TopicIdPartition;
 
-/// Records of one partition that a broker has locked for this member, and what is to be said of each.
+/// The records that this member has acquired from one partition, with the acknowledgement of each.
 final class Handout<R> {
     /// Kafka's codes of acknowledgements.
     static final byte GAP = 0;
@@ -18,12 +18,12 @@ final class Handout<R> {
     private static final byte UNDECIDED = -1;
 
     final TopicIdPartition partition;
-    /// Acknowledgements go to who delivered.
+    /// The broker that delivered the records, which must also get their acknowledgements.
     final int broker;
     private final List<Entry<R>> entries = new ArrayList<>();
     private Throwable failure;
 
-    /// One record; or offsets of which the program gets none, because there is none or it cannot be read.
+    /// One record, or a range of offsets that are gaps or cannot be read.
     private static final class Entry<R> {
         final long first;
         final long last;
@@ -39,14 +39,14 @@ final class Handout<R> {
         }
     }
 
-    /// Offsets in a row of which the same is said.
+    /// Consecutive offsets with the same acknowledgement type.
     record Range(long first, long last, byte type) {}
 
-    /// What is sent of one handout at a time.
+    /// The acknowledgements of one partition that are sent together.
     ///
-    /// @param renewed the records that come again if the broker agrees
+    /// @param renewed the records that a poll returns again if the broker renews their locks
     record Verdicts<R>(TopicIdPartition partition, List<Range> ranges, Handout<R> renewed) {
-        /// With those of gaps, which Kafka's client names to the program too.
+        /// Returns the acknowledged offsets, including gaps, which Kafka's client also passes to the callback.
         Set<Long> offsets() {
             var offsets = new TreeSet<Long>();
             for (Range each : ranges) {
@@ -69,7 +69,7 @@ final class Handout<R> {
         append(new Entry<>(offset, offset, record, UNDECIDED));
     }
 
-    /// Offsets of which the client itself says `type`.
+    /// Adds offsets that the client itself acknowledges with `type`.
     void add(long first, long last, byte type) {
         append(new Entry<>(first, last, null, type));
     }
@@ -89,14 +89,12 @@ final class Handout<R> {
         return true;
     }
 
-    /// A poll throws this in place of handing out anything.
-    ///
-    /// @param why unchecked
+    /// Sets the unchecked exception that a poll throws instead of returning records.
     void fail(Throwable why) {
         failure = why;
     }
 
-    /// @return null if it is one of records
+    /// Returns the exception for the poll to throw, or null if the records are readable.
     Throwable failure() {
         return failure;
     }
@@ -111,8 +109,10 @@ final class Handout<R> {
         return records;
     }
 
-    /// @param isRecord whether the program means one that it was given, or one that it was told of by a failure
-    /// @return false if there is none such at `offset`, or it is too late
+    /// Sets the acknowledgement of one offset.
+    ///
+    /// @param isRecord true for a record that a poll returned, false for one that made the poll throw
+    /// @return false if there is no such record, or its acknowledgement was already sent
     boolean decide(long offset, boolean isRecord, byte type) {
         int low = 0;
         for (int high = entries.size() - 1; low < high; ) {
@@ -127,7 +127,7 @@ final class Handout<R> {
         return true;
     }
 
-    /// Says `type` of all records of which nothing is said yet.
+    /// Acknowledges all unacknowledged records with `type`.
     void decideRest(byte type) {
         for (Entry<R> each : entries) if (each.type == UNDECIDED) each.type = type;
     }
@@ -137,9 +137,7 @@ final class Handout<R> {
         return true;
     }
 
-    /// What is decided and was not taken before.
-    ///
-    /// @return null if nothing is
+    /// Returns the unsent acknowledgements and marks them as sent, or returns null if there are none.
     Verdicts<R> takeVerdicts() {
         var ranges = new ArrayList<Range>();
         var renewed = new Handout<R>(partition, broker);

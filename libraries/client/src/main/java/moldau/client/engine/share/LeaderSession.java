@@ -28,10 +28,10 @@ import moldau.wire.message.ShareAcknowledgeResponse;
 import moldau.wire.message.ShareFetchRequest;
 import moldau.wire.message.ShareFetchResponse;
 
-/// This member's session with one broker: which partitions it fetches there, and the epoch that each request has
-/// to carry. On the program's thread.
+/// The share session with one broker, which has the fetched partitions and the session epoch. It runs on the program's
+/// thread.
 ///
-/// A broker takes the requests of a connection in turn, so one need not wait for the answer to the one before.
+/// Requests are pipelined, because a broker handles those of one connection in order.
 final class LeaderSession<R> {
     private static final int OPENS = 0;
     private static final int CLOSES = -1;
@@ -43,15 +43,15 @@ final class LeaderSession<R> {
     private Endpoint endpoint;
     private Set<TopicIdPartition> known = Set.of();
     private int epoch = OPENS;
-    /// Grows when the session is lost, so that the failures of later requests do not end the next one too.
+    /// Counts lost sessions, so that a late failure from an old session does not end the new one.
     private int life;
     private boolean isFetching;
     private long fetchesAnswered;
     private long notBeforeMs = Long.MIN_VALUE;
 
-    /// Hears on the program's thread what came of requests.
+    /// Receives the results of requests, on the program's thread.
     interface Listener<R> {
-        /// @param failure null if they count
+        /// @param failure null if the broker has accepted the acknowledgements
         void acknowledged(Handout.Verdicts<R> verdicts, Refused failure);
 
         /// A partition has records, or an error.
@@ -65,7 +65,7 @@ final class LeaderSession<R> {
         /// A whole request has failed.
         void failed(Throwable why);
 
-        /// The session with a broker is gone, which has given others what it delivered.
+        /// Is called when a share session has ended, so that the broker releases the records acquired in it.
         void lost(int broker);
     }
 
@@ -89,8 +89,10 @@ final class LeaderSession<R> {
         return !isFetching && context.links().nowMs() >= notBeforeMs;
     }
 
-    /// @param waitMs how long the broker may wait for records, if that is below `fetch.max.wait.ms`
-    /// @param verdicts go along; none that renews
+    /// Sends a ShareFetch request.
+    ///
+    /// @param waitMs how long the broker may wait for records, capped at `fetch.max.wait.ms`
+    /// @param verdicts the acknowledgements to piggyback, which must not include renewals
     void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, long waitMs,
             List<Handout.Verdicts<R>> verdicts) {
         if (!at.equals(endpoint)) lose();
@@ -157,13 +159,15 @@ final class LeaderSession<R> {
             hasErrors |= row.errorCode() != Errors.NONE;
             listener.fetched(each, broker, row);
         }
-        // Errors are answered at once, and would be again.
+        // A broker returns errors without waiting, so fetching again without a backoff would spin.
         if (hasErrors && !hasRecords) pause();
         else fetchesAnswered++;
     }
 
-    /// @param closes whether the session ends with this, and the broker is to give others what the member still holds
-    /// @return completes on the program's thread when the listener has heard
+    /// Sends a ShareAcknowledge request.
+    ///
+    /// @param closes whether to close the session, which releases the member's remaining records
+    /// @return a future that completes on the program's thread, after the listener was called
     CompletableFuture<Void> acknowledge(List<Handout.Verdicts<R>> verdicts, boolean closes) {
         List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.NOT_LEADER_OR_FOLLOWER);
         if (epoch == OPENS || sent.isEmpty() && !closes) return CompletableFuture.completedFuture(null);
@@ -202,14 +206,16 @@ final class LeaderSession<R> {
         }
     }
 
-    /// Without a session the broker has given the records to others already.
+    /// Returns the acknowledgements to send. Without a session they fail instead, because the broker has released their
+    /// records.
     private List<Handout.Verdicts<R>> sendable(List<Handout.Verdicts<R>> verdicts, short error) {
         if (epoch != OPENS) return verdicts;
         for (Handout.Verdicts<R> each : verdicts) listener.acknowledged(each, lost(each, error));
         return List.of();
     }
 
-    /// @param isCommit Kafka's client tells of a lost session in other words then
+    /// @param isCommit whether the request was a ShareAcknowledge, for which Kafka's client reports a lost session as
+    ///     NOT_LEADER_OR_FOLLOWER
     private void failed(int during, Throwable why, List<Handout.Verdicts<R>> sent, boolean isCommit) {
         if (during == life) lose();
         short error = why instanceof Refused refused ? refused.code() : Errors.NETWORK_EXCEPTION;
@@ -243,7 +249,7 @@ final class LeaderSession<R> {
     }
 
     private void ask(Request request, BiConsumer<Response, Throwable> heard) {
-        // It may have to wait for a fetch that the broker holds back.
+        // The request may be queued behind a fetch that waits at the broker.
         long timeoutMs = (long) context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS)
                 + context.settings().get(ConsumerSettings.FETCH_MAX_WAIT_MS);
         context.links().ask(role(), request, Short.MAX_VALUE, timeoutMs, listener::admits)

@@ -15,11 +15,10 @@ import moldau.wire.message.ShareGroupHeartbeatRequest;
 import moldau.wire.message.ShareGroupHeartbeatResponse;
 import moldau.wire.message.ShareGroupHeartbeatResponse.TopicPartitions;
 
-/// A place in a share group. One request does all: it names the topics, and is answered with the partitions to
-/// fetch from. Nothing has to be given up first, so the program takes no part.
+/// A member of a share group. Its heartbeats carry the subscription and return the assignment. No partitions have to be
+/// revoked, so the program is not involved.
 ///
-/// Callable from the program's thread; all else happens on the loop, where heartbeats go on while records are
-/// worked on.
+/// The program's thread calls it, and the work runs on the event loop, so heartbeats continue between polls.
 final class ShareMember {
     private static final int JOINS = 0;
     private static final int LEAVES = -1;
@@ -34,10 +33,10 @@ final class ShareMember {
     private volatile boolean isActive;
     private volatile long beats;
 
-    // Of the loop alone.
+    // Only the event loop uses these fields.
     private List<String> topics = List.of();
     private int epoch = JOINS;
-    /// Grows with each leaving, so that answers from before are not believed.
+    /// Counts how often the member has left, so that responses from an earlier membership are ignored.
     private int life;
     private boolean isBeating;
     private boolean hasOtherTopics;
@@ -72,7 +71,7 @@ final class ShareMember {
         });
     }
 
-    /// The program is there: joins if it is no member.
+    /// Records a poll, and joins the group if the consumer is not a member.
     void polled() {
         polledMs = links.nowMs();
         if (isActive) return;
@@ -83,7 +82,8 @@ final class ShareMember {
         });
     }
 
-    /// @return when the coordinator has answered, or cannot be reached: then it will miss the member later
+    /// Leaves the group. The future also completes if the coordinator is unreachable, in which case the session expires
+    /// later.
     CompletableFuture<Void> leave() {
         var left = new CompletableFuture<Void>();
         assignment = List.of();
@@ -154,7 +154,7 @@ final class ShareMember {
             beatIn(hasOtherTopics ? 0 : answer.heartbeatIntervalMs());
             return;
         }
-        // Naming its topics again, the member is told its partitions again.
+        // Sending the subscription again makes the coordinator send the assignment again.
         hasOtherTopics = true;
         if (CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
         boolean isOut = error == Errors.UNKNOWN_MEMBER_ID || error == Errors.FENCED_MEMBER_EPOCH

@@ -39,16 +39,15 @@ import moldau.wire.message.ShareFetchResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes records from the queues of a share group, and says what became of them. For one thread, except for
-/// [#wakeup].
+/// The share consumer's engine, which fetches and acknowledges records. Only [#wakeup] is thread-safe.
 ///
-/// Records are locked from the moment they are fetched, so nothing is fetched ahead: only a poll that has nothing to
-/// hand out asks for more, and what was said of the poll before goes along.
+/// Records are locked from the moment they are fetched, so there is no prefetching. A poll fetches only if it has
+/// nothing to return, and the fetch carries the previous poll's acknowledgements.
 ///
-/// @param <R> what records become
+/// @param <R> the type of the returned records
 public final class ShareWorker<R> {
     private static final Logger LOG = LoggerFactory.getLogger(ShareWorker.class);
-    /// Backoffs end without a message.
+    /// The longest single wait. Nothing signals the end of a backoff, so the waiting thread checks at this interval.
     private static final long LOOK_MS = 50;
     private static final long LEAVE_MS_MAX = 3_000;
 
@@ -61,31 +60,31 @@ public final class ShareWorker<R> {
     private final SortedMap<Integer, LeaderSession<R>> sessions = new TreeMap<>();
     private final Counts counts = new Counts();
 
-    /// What has come, and what has been unpacked of it, in the order in which it is handed out.
+    /// The fetched data before and after decoding, in the order in which polls return it.
     private final ArrayDeque<Fetched> fetched = new ArrayDeque<>();
     private final ArrayDeque<Handout<R>> unpacked = new ArrayDeque<>();
     /// What the last poll handed out.
     private final Map<TopicPartition, Handout<R>> held = new LinkedHashMap<>();
-    /// What the program is to get again, because it has asked for more time.
+    /// The records whose locks were renewed, which a poll returns again.
     private final ArrayDeque<Handout<R>> renewed = new ArrayDeque<>();
     private final Map<Integer, List<Handout.Verdicts<R>>> unsent = new TreeMap<>();
-    /// What is sent and not answered; with the map of a commit that waits for it, else null.
+    /// The acknowledgements in flight. Each maps to the results of the commit that waits for it, or to null.
     private final Map<Handout.Verdicts<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
     private boolean hasFailureToThrow;
     private int lastAsked = -1;
-    /// As a broker has last said, and as it was when the last poll ended.
+    /// The acquisition lock timeout from the latest response, and its value at the end of the last poll.
     private int lockMs = -1;
     private int polledLockMs = -1;
     private long wantedMax = Long.MAX_VALUE;
 
     private record Fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {}
 
-    /// What came of acknowledgements.
+    /// The result of one partition's acknowledgements.
     ///
-    /// @param recordCount how many of the `offsets` are no gaps
-    /// @param failure null if they count
+    /// @param recordCount how many of the `offsets` are not gaps
+    /// @param failure null on success
     public record Outcome(TopicIdPartition partition, Set<Long> offsets, long recordCount, Refused failure) {}
 
     /// Totals that any thread may read.
@@ -104,7 +103,8 @@ public final class ShareWorker<R> {
         this(null, texts, shape, beforeWait);
     }
 
-    /// As above, in a world that is lent, such as a simulated one. A [#poll] without a timeout does not block there.
+    /// Creates a worker in an existing [World], such as the simulator's. A [#poll] with a zero timeout does not block
+    /// there.
     public ShareWorker(World lent, Map<String, String> texts, DeliveryShape<R> shape, Runnable beforeWait) {
         Settings settings = Settings.parse(ConsumerSettings.TABLE, texts).orThrow();
         IgnoredClientSettings.warn(IgnoredClientSettings.SHARE_CONSUMER, settings);
@@ -134,7 +134,8 @@ public final class ShareWorker<R> {
         member.subscribe(wanted);
     }
 
-    /// Sends what is decided, lets go of the rest and leaves the group. Waits for brokers that can be reached.
+    /// Sends the pending acknowledgements, releases the other records and leaves the group. It waits for reachable
+    /// brokers.
     public void unsubscribe(Duration timeout) {
         leave(links.nowMs() + timeout.toMillis(), false);
     }
@@ -145,7 +146,8 @@ public final class ShareWorker<R> {
         var awaited = new ArrayList<CompletableFuture<Void>>();
         for (LeaderSession<R> each : sessions.values()) {
             List<Handout.Verdicts<R>> verdicts = takeUnsent(each.broker);
-            // The end of the connection closes a session too, and need not wait for a fetch that is held back.
+            // Closing the connection also closes the session, and avoids queueing behind a fetch that waits at the
+            // broker.
             if (!isLast || !verdicts.isEmpty() || !each.isFetching()) awaited.add(each.acknowledge(verdicts, true));
         }
         CompletableFuture<Void> left = member.leave().whenComplete((_, _) -> context.inbox().nudge());
@@ -166,30 +168,31 @@ public final class ShareWorker<R> {
         wantedMax = count;
     }
 
-    /// Whether something has been said of every record of the last poll.
+    /// Returns whether every record of the last poll is acknowledged.
     public boolean isDecided() {
         return held.values().stream().allMatch(Handout::isDecided);
     }
 
-    /// Accepts the records of the last poll of which nothing has been said.
+    /// Accepts the unacknowledged records of the last poll.
     public void acceptRest() {
         for (Handout<R> each : held.values()) each.decideRest(Handout.ACCEPT);
     }
 
-    /// Notes what is to be sent with the next poll or commit, in place of what was noted before.
+    /// Sets or replaces a record's acknowledgement, which the next poll or commit sends.
     ///
-    /// @param isRecord whether the last poll returned it; if not, it threw because of it
-    /// @param type Kafka's code
-    /// @return false if the last poll had none such, or it has been sent
+    /// @param isRecord true if the last poll returned the record, false if it threw for it
+    /// @param type the protocol's code
+    /// @return false if the last poll had no such record, or its acknowledgement was already sent
     public boolean acknowledge(TopicPartition partition, long offset, boolean isRecord, byte type) {
         Handout<R> handout = held.get(partition);
         return handout != null && handout.decide(offset, isRecord, type);
     }
 
-    /// The next records; waits up to `timeout` for the first. All of the poll before must be decided.
+    /// Returns the next records, and waits up to `timeout` for the first. The previous poll's records must be
+    /// acknowledged.
     ///
-    /// @throws RuntimeException what the shape threw for the next record, which is released unless something else
-    ///     is said of it
+    /// @throws RuntimeException if the next record cannot be converted; it is released unless the caller acknowledges
+    ///     it otherwise
     public Map<TopicPartition, List<R>> poll(Duration timeout) {
         assert isDecided();
         long nowMs = links.nowMs();
@@ -262,7 +265,8 @@ public final class ShareWorker<R> {
                 .anyMatch(it -> !it.renewed().isEmpty());
     }
 
-    /// Whole handouts, one of each partition, until there are enough records.
+    /// Takes the records for one poll: whole [Handout]s, at most one per partition, until `max.poll.records` is
+    /// reached.
     private Map<TopicPartition, List<R>> take() {
         var taken = new LinkedHashMap<TopicPartition, List<R>>();
         ArrayDeque<Handout<R>> from = renewed.isEmpty() ? unpacked : renewed;
@@ -301,7 +305,7 @@ public final class ShareWorker<R> {
     private void fetch(long waitMs) {
         SortedMap<Integer, Set<TopicIdPartition>> wanted = leaders.of(member.assignment());
         boolean isExact = isExact(context.settings());
-        // Where the number of records is a limit, brokers are asked one at a time and in turns.
+        // In record_limit mode only one fetch is in flight, and the brokers are used round-robin.
         if (isExact && sessions.values().stream().anyMatch(LeaderSession::isFetching)) return;
         var brokers = new ArrayList<>(wanted.tailMap(lastAsked + 1).keySet());
         brokers.addAll(wanted.headMap(lastAsked + 1).keySet());
@@ -319,16 +323,16 @@ public final class ShareWorker<R> {
         }
     }
 
-    /// Sends what is decided without waiting for the answers.
+    /// Sends the pending acknowledgements without waiting for the responses.
     public void commitLater() {
         links.failure().check();
         gather();
         sendUnsent();
     }
 
-    /// Sends what is decided and waits.
+    /// Sends the pending acknowledgements, and waits for the responses.
     ///
-    /// @return for each partition of which something was sent why it does not count, or null
+    /// @return the failure of each partition concerned, which is null on success
     public Map<TopicIdPartition, Refused> commit(Duration timeout) {
         long deadlineMs = links.nowMs() + timeout.toMillis();
         var results = new HashMap<TopicIdPartition, Refused>();
@@ -375,7 +379,7 @@ public final class ShareWorker<R> {
         for (int broker : List.copyOf(unsent.keySet())) sessions.get(broker).acknowledge(takeUnsent(broker), false);
     }
 
-    /// Whether what comes of acknowledgements is kept for [#nextOutcome].
+    /// Sets whether the results of acknowledgements are queued for [#nextOutcome].
     public void keepOutcomes(boolean keeps) {
         keepsOutcomes = keeps;
         if (!keeps) outcomes.clear();
@@ -406,7 +410,7 @@ public final class ShareWorker<R> {
         context.inbox().nudge();
     }
 
-    /// As [#unsubscribe], for good.
+    /// Unsubscribes, and closes the connections.
     public void close(Duration timeout) {
         try {
             if (!links.failure().hasHappened()) leave(links.nowMs() + timeout.toMillis(), true);
@@ -415,7 +419,8 @@ public final class ShareWorker<R> {
         }
     }
 
-    /// A poll takes one handout of a partition, and all that were renewed are due.
+    /// Queues renewed records. They are merged by partition, because a poll must return them all but takes only one
+    /// [Handout] per partition.
     private void handAgain(Handout<R> handout) {
         for (Handout<R> each : renewed) if (each.absorb(handout)) return;
         renewed.add(handout);
@@ -467,7 +472,8 @@ public final class ShareWorker<R> {
                 leaders.doubt();
                 return;
             }
-            // Each poll throws only one, so a failure for each partition would outlast its cause by as many polls.
+            // Only one failure is queued. Each poll throws one, so a failure per partition would keep polls failing
+            // after the cause is gone.
             if (hasFailureToThrow) return;
             hasFailureToThrow = true;
             context.inbox().addForPoll(() -> {

@@ -16,10 +16,10 @@ import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.message.ShareFetchResponse;
 import moldau.wire.message.ShareFetchResponse.Acquired;
 
-/// Makes handouts of what a fetch brought of one partition. Batches come whole, so records that were not acquired
-/// are left out; acquired offsets without a record are gaps. What cannot be read is a handout of its own, between
-/// those before and behind it. Nothing is thrown from here: it would end a poll that holds records of other
-/// partitions, and the next poll would accept those unseen.
+/// Decodes one partition of a ShareFetch response into [Handout]s. Batches arrive whole, so records that were not
+/// acquired are skipped, and acquired offsets without a record become gaps. Unreadable records get a separate handout,
+/// in offset order. This class throws nothing: that would end a poll that holds records of other partitions, and the
+/// next poll would accept those unseen.
 final class Unpacking<R> {
     private final TopicIdPartition partition;
     private final int broker;
@@ -28,7 +28,7 @@ final class Unpacking<R> {
     private final List<Handout<R>> handouts = new ArrayList<>();
     private final ArrayDeque<Acquired> acquired;
     private Handout<R> current;
-    /// All acquired offsets before it are in a handout.
+    /// The offset before which all acquired offsets have been added to a [Handout].
     private long next;
 
     private Unpacking(
@@ -57,7 +57,7 @@ final class Unpacking<R> {
             for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
             sayUpTo(Long.MAX_VALUE - 1, Handout.GAP);
         } catch (Malformed malformed) {
-            // Nobody knows what lies behind it: others may read it better.
+            // The batches after the damage cannot be found, so their records are released for another delivery.
             fail(Long.MAX_VALUE - 1, Handout.RELEASE, damaged(malformed.getMessage()));
         }
     }
@@ -97,7 +97,7 @@ final class Unpacking<R> {
         }
     }
 
-    /// Says `type` of the acquired offsets up to `last` that are in no handout yet.
+    /// Acknowledges with `type` the acquired offsets up to `last` that are not in a [Handout] yet.
     private void sayUpTo(long last, byte type) {
         while (!acquired.isEmpty() && acquired.peek().firstOffset() <= last) {
             long first = Math.max(next, acquired.peek().firstOffset());

@@ -1,5 +1,5 @@
-/// A worker of a queue: a member of a share group (KIP-932).
+/// The engine of the share consumer (KIP-932).
 ///
-/// Read `ShareWorker` first. It runs on the program's thread, fetches through one `LeaderSession` for each broker, and
-/// hands out `Handout`s, which remember what is said of each record. `ShareMember` sends heartbeats on the loop.
+/// Start with `ShareWorker`. It runs on the program's thread, and fetches through one `LeaderSession` per broker. A
+/// `Handout` tracks the acknowledgements of acquired records. `ShareMember` sends heartbeats on the event loop.
 package moldau.client.engine.share;

@@ -86,7 +86,7 @@
     view();
   });
 
-  /* Until this script has loaded, the tag's first line collects the page's events. */
+  /* The inline snippet queues the events that the page reports before this script has loaded. */
   const early = window.moldau?.queue ?? [];
   /* moldau('Paid', 4990) reports a custom event, with its revenue in cents. A refund is negative. */
   window.moldau = (name, cents = 0) => send({ s: name, c: Math.round(cents) || 0 });

@@ -8,7 +8,7 @@ const LABEL_WIDTH = 90;
 const STEP_NAMES = { seconds: '10 seconds', minute: 'minute', hour: 'hour', day: 'day', month: 'month' };
 
 const box = $('chart');
-/** {report, metric, times} */
+/** The chart's current input: {report, metric, times}. */
 let shown;
 let pointed = null;
 
@@ -127,7 +127,7 @@ function follow(event) {
 box.onpointermove = box.onpointerdown = follow;
 box.onpointerleave = (event) => event.pointerType !== 'touch' && point(null);
 box.onblur = () => point(null);
-// A finger has no other way to read a value, so a tap does not open the point.
+// A tap only shows the point's value and does not zoom into it, because a touch screen has no hover.
 box.onpointerup = (event) => event.pointerType !== 'touch' && event.button === 0 && openPointed();
 box.onkeydown = (event) => {
   const move = { ArrowLeft: -1, ArrowRight: 1, Home: -Infinity, End: Infinity }[event.key];

@@ -35,7 +35,10 @@ function drawLedger({ sent, counted, due }) {
   put($('ledger'), figures.map(([name, n]) => h('div', {}, h('dt', {}, name), h('dd', {}, whole(n)))));
 }
 
-/** A browser has six connections to a host, so a page that is hidden or left gives up the one of its stream. */
+/**
+ * Opens the event stream, or closes it while the page is hidden, because a browser allows only six connections per
+ * host.
+ */
 function follow() {
   stream?.close();
   if (document.hidden) return;

@@ -25,7 +25,10 @@ export function onChoice(listener) {
   addEventListener('popstate', listener);
 }
 
-/** Asks a route about what is chosen. The path is relative, so that a proxy can serve the dashboard under a prefix. */
+/**
+ * Requests an API route with the current selection. The path is relative, so that a proxy can serve the dashboard under
+ * a prefix.
+ */
 export async function ask(route, more = {}) {
   const url = new URL(`api/analytics/${route}`, location.origin + location.pathname);
   url.search = new URLSearchParams({ ...Object.fromEntries(chosen()), ...more });

@@ -52,7 +52,7 @@ export const METRICS = {
   },
 };
 
-/** The name of one row, and of the whole list. */
+/** The singular and plural label of each dimension. */
 export const DIMENSIONS = {
   source: ['Source', 'Sources'],
   channel: ['Channel', 'Channels'],

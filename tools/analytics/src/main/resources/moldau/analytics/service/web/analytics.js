@@ -101,7 +101,8 @@ async function loadReport(isNewChoice) {
   failures.report = hasFailed ? found.message : '';
   if (!hasFailed) report = found;
   else if (isNewChoice) report = null;
-  // A button that is replaced between press and release gets no click.
+  // A refresh is not drawn while the pointer is down, because a button that is replaced before the release gets no
+  // click.
   if (!report) $('report').hidden = true;
   else if (!hasFailed && (isNewChoice || !isPressed)) drawReport();
   $('report').setAttribute('aria-busy', 'false');

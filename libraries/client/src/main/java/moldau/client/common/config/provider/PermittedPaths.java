@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import moldau.client.common.config.ConfigException;
 
-/// Where a provider may read.
+/// The paths that a config provider may read, from `allowed.paths`.
 ///
-/// @param roots empty if anywhere
+/// @param roots empty if all paths are allowed
 record PermittedPaths(List<Path> roots) {
     static final String SETTING = "allowed.paths";
     static final String NOTE = "Files and directories that may be read, as a list; all if none is named.";
@@ -30,7 +30,8 @@ record PermittedPaths(List<Path> roots) {
         return paths;
     }
 
-    /// Links and `..` are followed first, so that they lead nowhere else.
+    /// Returns whether the path is allowed. Symbolic links and `..` are resolved first, so that they cannot escape the
+    /// roots.
     boolean permit(Path path) {
         if (roots.isEmpty()) return true;
         Path real = Objects.requireNonNullElse(real(path), path.normalize());

@@ -7,7 +7,7 @@ import moldau.client.common.metrics.MetricConfig;
 /// The sum of all values so far.
 public class CumulativeSum implements MeasurableStat {
     private double sum;
-    /// Null where all values are recorded here.
+    /// The external counter given to [#over], or null if all values come through [#record].
     private DoubleSupplier counter;
 
     public CumulativeSum() {

@@ -22,7 +22,7 @@ public abstract class SampledStat implements MeasurableStat {
     public void record(MetricConfig config, double value, long timeMs) {
         Sample sample = current(timeMs);
         if (sample.isComplete(timeMs, config)) {
-            // One more than are asked for, since the oldest may still reach into the time that counts.
+            // The ring has one sample more than configured, because the oldest may still overlap the measured period.
             current = (current + 1) % (config.samples() + 1);
             if (current == samples.size()) samples.add(newSample(timeMs));
             else samples.get(current).reset(timeMs);

@@ -14,7 +14,7 @@ public enum CompressionType {
     LZ4(ProducerSettings.COMPRESSION_LZ4_LEVEL),
     ZSTD(ProducerSettings.COMPRESSION_ZSTD_LEVEL);
 
-    /// As in the attributes of a batch.
+    /// The codec's id in the attributes of a record batch.
     public final byte id = (byte) ordinal();
     public final String name = name().toLowerCase(Locale.ROOT);
 

@@ -58,7 +58,7 @@ public class OAuthBearerLoginModule implements LoginModule {
         try {
             handler.handle(new Callback[] {asked});
         } catch (UnsupportedCallbackException _) {
-            // Most handlers have none.
+            // Most handlers do not support extensions.
         }
         return asked.extensions();
     }
