@@ -22,34 +22,34 @@ import moldau.wire.message.RenewDelegationTokenResponse;
 /// Implements the calls of [Admin] for ACLs, SCRAM credentials and delegation tokens.
 final class AccessCalls {
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    AccessCalls(moldau.client.Admin engine, Questions questions) {
+    AccessCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     CreateAclsResult createAcls(Collection<AclBinding> acls, CreateAclsOptions options) {
         var wanted = List.copyOf(acls);
-        return new CreateAclsResult(questions.each(
+        return new CreateAclsResult(runner.each(
                 options, acls, () -> AclViews.create(engine.links(), wanted), AclViews::done));
     }
 
     DeleteAclsResult deleteAcls(Collection<AclBindingFilter> filters, DeleteAclsOptions options) {
         var wanted = List.copyOf(filters);
-        return new DeleteAclsResult(questions.each(
+        return new DeleteAclsResult(runner.each(
                 options, filters, () -> AclViews.delete(engine.links(), wanted), AclViews::deleted));
     }
 
     DescribeAclsResult describeAcls(AclBindingFilter filter, DescribeAclsOptions options) {
-        return new DescribeAclsResult(questions.later(options, () -> AclViews.describe(engine.links(), filter)));
+        return new DescribeAclsResult(runner.later(options, () -> AclViews.describe(engine.links(), filter)));
     }
 
     AlterUserScramCredentialsResult alterUserScramCredentials(
             List<UserScramCredentialAlteration> alterations, AlterUserScramCredentialsOptions options) {
         var byUser = new LinkedHashMap<String, List<UserScramCredentialAlteration>>();
         for (var each : alterations) byUser.computeIfAbsent(each.user(), _ -> new ArrayList<>()).add(each);
-        return new AlterUserScramCredentialsResult(questions.one(options, byUser.keySet(), user -> {
+        return new AlterUserScramCredentialsResult(runner.one(options, byUser.keySet(), user -> {
             engine.users().alter(UserViews.request(byUser.get(user)));
             return null;
         }));
@@ -57,7 +57,7 @@ final class AccessCalls {
 
     DescribeUserScramCredentialsResult describeUserScramCredentials(
             List<String> users, DescribeUserScramCredentialsOptions options) {
-        return new DescribeUserScramCredentialsResult(questions.later(options, () ->
+        return new DescribeUserScramCredentialsResult(runner.later(options, () ->
                 UserViews.descriptions(engine.users().describe(users == null ? List.of() : users))));
     }
 
@@ -67,7 +67,7 @@ final class AccessCalls {
                 options.owner().map(KafkaPrincipal::getName).orElse(""), renewers.stream()
                         .map(each -> new CreateDelegationTokenRequest.Renewer(each.getPrincipalType(), each.getName()))
                         .toList(), options.maxLifetimeMs());
-        return new CreateDelegationTokenResult(questions.later(options, () -> {
+        return new CreateDelegationTokenResult(runner.later(options, () -> {
             var made = engine.links().askAny(request, CreateDelegationTokenResponse.class);
             Refused.check(made.errorCode(), "token", null);
             return new DelegationToken(new TokenInformation(made.tokenId(),
@@ -79,7 +79,7 @@ final class AccessCalls {
 
     RenewDelegationTokenResult renewDelegationToken(byte[] hmac, RenewDelegationTokenOptions options) {
         var request = new RenewDelegationTokenRequest(hmac.clone(), options.renewTimePeriodMs());
-        return new RenewDelegationTokenResult(questions.later(options, () -> {
+        return new RenewDelegationTokenResult(runner.later(options, () -> {
             var answer = engine.links().askAny(request, RenewDelegationTokenResponse.class);
             Refused.check(answer.errorCode(), "token", null);
             return answer.expiryTimestampMs();
@@ -88,7 +88,7 @@ final class AccessCalls {
 
     ExpireDelegationTokenResult expireDelegationToken(byte[] hmac, ExpireDelegationTokenOptions options) {
         var request = new ExpireDelegationTokenRequest(hmac.clone(), options.expiryTimePeriodMs());
-        return new ExpireDelegationTokenResult(questions.later(options, () -> {
+        return new ExpireDelegationTokenResult(runner.later(options, () -> {
             var answer = engine.links().askAny(request, ExpireDelegationTokenResponse.class);
             Refused.check(answer.errorCode(), "token", null);
             return answer.expiryTimestampMs();
@@ -99,7 +99,7 @@ final class AccessCalls {
         var request = new DescribeDelegationTokenRequest(options.owners() == null ? null : options.owners().stream()
                 .map(each -> new DescribeDelegationTokenRequest.Owner(each.getPrincipalType(),
                         each.getName())).toList());
-        return new DescribeDelegationTokenResult(questions.later(options, () -> {
+        return new DescribeDelegationTokenResult(runner.later(options, () -> {
             var answer = engine.links().askAny(request, DescribeDelegationTokenResponse.class);
             Refused.check(answer.errorCode(), "tokens", null);
             return answer.tokens().stream().map(AccessCalls::token).toList();

@@ -23,15 +23,15 @@ import moldau.wire.message.UpdateFeaturesResponse;
 /// The calls of [Admin] about nodes, features and the quorum.
 final class ClusterCalls {
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    ClusterCalls(moldau.client.Admin engine, Questions questions) {
+    ClusterCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     DescribeClusterResult describeCluster(DescribeClusterOptions options) {
-        var heard = questions.later(options, () ->
+        var heard = runner.later(options, () ->
                 engine.describeCluster(options.includeFencedBrokers(), options.includeAuthorizedOperations()));
         return new DescribeClusterResult(heard.thenApply(it -> {
             var nodes = new ArrayList<Node>();
@@ -45,7 +45,7 @@ final class ClusterCalls {
     }
 
     DescribeFeaturesResult describeFeatures(DescribeFeaturesOptions options) {
-        return new DescribeFeaturesResult(questions.later(options, () -> {
+        return new DescribeFeaturesResult(runner.later(options, () -> {
             var heard = options.nodeId().isEmpty() ? engine.features() : engine.features(options.nodeId().getAsInt());
             var finalized = new TreeMap<String, FinalizedVersionRange>();
             for (var each : heard.finalizedFeatures()) {
@@ -69,7 +69,7 @@ final class ClusterCalls {
         featureUpdates.forEach((name, update) -> rows.add(UpdateFeaturesRequest.FeatureUpdate.DEFAULT.withFeature(name)
                 .withMaxVersionLevel(update.maxVersionLevel()).withUpgradeType(update.upgradeType().code())));
         var request = new UpdateFeaturesRequest((int) engine.links().timeoutMs(), rows, options.validateOnly());
-        return new UpdateFeaturesResult(questions.each(options, featureUpdates.keySet(), () -> {
+        return new UpdateFeaturesResult(runner.each(options, featureUpdates.keySet(), () -> {
             var answer = engine.links().askAny(request, UpdateFeaturesResponse.class);
             Refused.check(answer.errorCode(), "", answer.errorMessage());
             return answer.results();
@@ -82,7 +82,7 @@ final class ClusterCalls {
     }
 
     DescribeMetadataQuorumResult describeMetadataQuorum(DescribeMetadataQuorumOptions options) {
-        return new DescribeMetadataQuorumResult(questions.later(options, () -> {
+        return new DescribeMetadataQuorumResult(runner.later(options, () -> {
             Quorum.Status status = engine.quorum().describe();
             var nodes = new TreeMap<Integer, QuorumInfo.Node>();
             for (var each : status.nodes()) {
@@ -109,24 +109,24 @@ final class ClusterCalls {
             int voterId, Uuid voterDirectoryId, Set<RaftVoterEndpoint> endpoints, AddRaftVoterOptions options) {
         var listeners = endpoints.stream()
                 .map(at -> new AddRaftVoterRequest.Listener(at.listener(), at.host(), at.port())).toList();
-        return new AddRaftVoterResult(questions.done(options, () -> engine.quorum()
+        return new AddRaftVoterResult(runner.done(options, () -> engine.quorum()
                 .add(options.clusterId().orElse(null), voterId, TopicViews.uuid(voterDirectoryId), listeners)));
     }
 
     RemoveRaftVoterResult removeRaftVoter(int voterId, Uuid voterDirectoryId, RemoveRaftVoterOptions options) {
-        return new RemoveRaftVoterResult(questions.done(options, () -> engine.quorum()
+        return new RemoveRaftVoterResult(runner.done(options, () -> engine.quorum()
                 .remove(options.clusterId().orElse(null), voterId, TopicViews.uuid(voterDirectoryId))));
     }
 
     UnregisterBrokerResult unregisterBroker(int brokerId, UnregisterBrokerOptions options) {
-        return new UnregisterBrokerResult(questions.done(options, () -> {
+        return new UnregisterBrokerResult(runner.done(options, () -> {
             var answer = engine.links().askAny(new UnregisterBrokerRequest(brokerId), UnregisterBrokerResponse.class);
             Refused.check(answer.errorCode(), "broker " + brokerId, answer.errorMessage());
         }));
     }
 
     UnregisterControllerResult unregisterController(int controllerId, UnregisterControllerOptions options) {
-        return new UnregisterControllerResult(questions.done(options, () -> {
+        return new UnregisterControllerResult(runner.done(options, () -> {
             var answer = engine.links().askAny(
                     new UnregisterControllerRequest(controllerId), UnregisterControllerResponse.class);
             Refused.check(answer.errorCode(), "controller " + controllerId, answer.errorMessage());

@@ -29,21 +29,21 @@ final class ConfigCalls {
     private static final byte ANY_NAME = 2;
 
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    ConfigCalls(moldau.client.Admin engine, Questions questions) {
+    ConfigCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources, DescribeConfigsOptions options) {
-        return new DescribeConfigsResult(questions.one(options, resources, each ->
+        return new DescribeConfigsResult(runner.one(options, resources, each ->
                 ConfigViews.of(engine.configs(each.type().id(), each.name(), null), options)));
     }
 
     AlterConfigsResult incrementalAlterConfigs(
             Map<ConfigResource, Collection<AlterConfigOp>> configs, AlterConfigsOptions options) {
-        return new AlterConfigsResult(questions.one(options, configs, (resource, changes) -> {
+        return new AlterConfigsResult(runner.one(options, configs, (resource, changes) -> {
             var ops = new ArrayList<moldau.client.Admin.ConfigOp>();
             for (AlterConfigOp each : changes) {
                 ops.add(new moldau.client.Admin.ConfigOp(
@@ -58,7 +58,7 @@ final class ConfigCalls {
             Set<ConfigResource.Type> configResourceTypes, ListConfigResourcesOptions options) {
         var request = new ListConfigResourcesRequest(
                 configResourceTypes.stream().map(ConfigResource.Type::id).toList());
-        return new ListConfigResourcesResult(questions.later(options, () -> {
+        return new ListConfigResourcesResult(runner.later(options, () -> {
             engine.links().checkBrokers();
             var answer = engine.links().askAny(request, ListConfigResourcesResponse.class);
             Refused.check(answer.errorCode(), "configs", null);
@@ -68,7 +68,7 @@ final class ConfigCalls {
     }
 
     ListClientMetricsResourcesResult listClientMetricsResources(ListClientMetricsResourcesOptions options) {
-        return new ListClientMetricsResourcesResult(questions.later(options, () -> engine
+        return new ListClientMetricsResourcesResult(runner.later(options, () -> engine
                 .configured(moldau.client.Admin.CLIENT_METRICS).stream()
                 .map(ClientMetricsResourceListing::new).toList()));
     }
@@ -76,7 +76,7 @@ final class ConfigCalls {
     DescribeClientQuotasResult describeClientQuotas(ClientQuotaFilter filter, DescribeClientQuotasOptions options) {
         var request = new DescribeClientQuotasRequest(
                 filter.components().stream().map(ConfigCalls::component).toList(), filter.strict());
-        return new DescribeClientQuotasResult(questions.later(options, () -> {
+        return new DescribeClientQuotasResult(runner.later(options, () -> {
             var answer = engine.links().askAny(request, DescribeClientQuotasResponse.class);
             Refused.check(answer.errorCode(), "quotas", answer.errorMessage());
             var found = new HashMap<ClientQuotaEntity, Map<String, Double>>();
@@ -106,7 +106,7 @@ final class ConfigCalls {
             each.ops().forEach(op -> ops.add(new AlterClientQuotasRequest.Operation(
                     op.key(), op.value() == null ? 0 : op.value(), op.value() == null)));
         }
-        return new AlterClientQuotasResult(questions.one(options, byEntity, (entity, ops) -> {
+        return new AlterClientQuotasResult(runner.one(options, byEntity, (entity, ops) -> {
             var parts = new ArrayList<AlterClientQuotasRequest.Entity>();
             entity.entries().forEach((type, name) -> parts.add(new AlterClientQuotasRequest.Entity(type, name)));
             var request = new AlterClientQuotasRequest(

@@ -26,15 +26,15 @@ final class GroupCalls {
     private static final int REASON_MAX = 255;
 
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    GroupCalls(moldau.client.Admin engine, Questions questions) {
+    GroupCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     ListGroupsResult listGroups(ListGroupsOptions options) {
-        return new ListGroupsResult(questions.later(options, () -> {
+        return new ListGroupsResult(runner.later(options, () -> {
             var found = new ArrayList<GroupListing>();
             var groups = engine.groups().list(
                     texts(options.groupStates()), texts(options.types()));
@@ -67,7 +67,7 @@ final class GroupCalls {
 
     DescribeConsumerGroupsResult describeConsumerGroups(
             Collection<String> groupIds, DescribeConsumerGroupsOptions options) {
-        return new DescribeConsumerGroupsResult(questions.one(options, groupIds, group -> {
+        return new DescribeConsumerGroupsResult(runner.one(options, groupIds, group -> {
             Groups.Described found = engine.groups().describe(group, options.includeAuthorizedOperations());
             return GroupViews.description(found.group(), coordinator(group), TopicViews.operations(found.operations()));
         }));
@@ -75,7 +75,7 @@ final class GroupCalls {
 
     DescribeClassicGroupsResult describeClassicGroups(
             Collection<String> groupIds, DescribeClassicGroupsOptions options) {
-        return new DescribeClassicGroupsResult(questions.one(options, groupIds, group -> {
+        return new DescribeClassicGroupsResult(runner.one(options, groupIds, group -> {
             Groups.Described found = engine.groups().describeClassic(group, options.includeAuthorizedOperations());
             GroupDescription it = found.group();
             return new ClassicGroupDescription(group, it.protocolType(), it.assignor(), GroupViews.members(it),
@@ -85,7 +85,7 @@ final class GroupCalls {
 
     DescribeStreamsGroupsResult describeStreamsGroups(
             Collection<String> groupIds, DescribeStreamsGroupsOptions options) {
-        return new DescribeStreamsGroupsResult(questions.one(options, groupIds, group -> {
+        return new DescribeStreamsGroupsResult(runner.one(options, groupIds, group -> {
             var request = new StreamsGroupDescribeRequest(
                     List.of(group), options.includeAuthorizedOperations(), options.includeTopologyDescription());
             Links links = engine.links();
@@ -107,13 +107,13 @@ final class GroupCalls {
         String reason = given == null || given.isEmpty() ? "an administrator has removed it"
                 : given.substring(0, Math.min(given.length(), REASON_MAX));
         if (options.removeAll()) {
-            return new RemoveMembersFromConsumerGroupResult(questions.done(options, () -> remove(groupId,
+            return new RemoveMembersFromConsumerGroupResult(runner.done(options, () -> remove(groupId,
                     engine.groups().describe(groupId,
                             false).group().members().stream().map(each -> each.instance().isEmpty()
                             ? new LeaveGroupRequest.Member(each.id(), null, reason)
                             : new LeaveGroupRequest.Member("", each.instance(), reason)).toList())), Map.of());
         }
-        Map<MemberToRemove, KafkaFuture<Void>> named = questions.one(options, options.members(), member ->
+        Map<MemberToRemove, KafkaFuture<Void>> named = runner.one(options, options.members(), member ->
                 remove(groupId, List.of(new LeaveGroupRequest.Member("", member.groupInstanceId(), reason))));
         return new RemoveMembersFromConsumerGroupResult(Answers.all(named), named);
     }
@@ -129,13 +129,13 @@ final class GroupCalls {
 
     ListConsumerGroupOffsetsResult listConsumerGroupOffsets(
             Map<String, ListConsumerGroupOffsetsSpec> groupSpecs, ListConsumerGroupOffsetsOptions options) {
-        return new ListConsumerGroupOffsetsResult(questions.one(options, groupSpecs, (group, spec) ->
+        return new ListConsumerGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) ->
                 committed(group, options.requireStable(), spec.topicPartitions())));
     }
 
     ListStreamsGroupOffsetsResult listStreamsGroupOffsets(
             Map<String, ListStreamsGroupOffsetsSpec> groupSpecs, ListStreamsGroupOffsetsOptions options) {
-        return new ListStreamsGroupOffsetsResult(questions.one(options, groupSpecs, (group, spec) ->
+        return new ListStreamsGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) ->
                 committed(group, options.requireStable(), spec.topicPartitions())));
     }
 
@@ -157,7 +157,7 @@ final class GroupCalls {
 
     private Map<TopicPartition, KafkaFuture<Void>> commit(
             String group, Map<TopicPartition, OffsetAndMetadata> offsets, AbstractOptions<?> options) {
-        return questions.each(
+        return runner.each(
                 options, offsets.keySet(), () -> engine.groups().commitOffsets(group, offsets), GroupCalls::done);
     }
 
@@ -173,7 +173,7 @@ final class GroupCalls {
 
     private Map<TopicPartition, KafkaFuture<Void>> forget(
             String group, Set<TopicPartition> partitions, AbstractOptions<?> options) {
-        return questions.each(
+        return runner.each(
                 options, partitions, () -> engine.groups().deleteOffsets(group, partitions), GroupCalls::done);
     }
 
@@ -193,7 +193,7 @@ final class GroupCalls {
     }
 
     private Map<String, KafkaFuture<Void>> delete(Collection<String> groups, AbstractOptions<?> options) {
-        return questions.one(options, groups, group -> {
+        return runner.one(options, groups, group -> {
             engine.groups().delete(group);
             return null;
         });

@@ -31,13 +31,13 @@ import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
-/// Implements [Admin] with the blocking client. The calls are in one class for each subject, and [Questions] runs them.
+/// Implements [Admin] with the blocking client. Each subject has a class of calls, and [CallRunner] runs them.
 public class KafkaAdminClient extends AdminClient {
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
     private final moldau.client.Admin engine;
     private final ClientRegistry registry;
-    private final Questions questions;
+    private final CallRunner runner;
     private final TopicCalls topicCalls;
     private final ConfigCalls configCalls;
     private final GroupCalls groupCalls;
@@ -76,15 +76,15 @@ public class KafkaAdminClient extends AdminClient {
         LinkMetrics.register(registry.group("admin-client-metrics"), engine.links());
         telemetry = new TelemetryPush(engine.links(), engine.links()::bootstrap, registry,
                 given.get(ConnectionSettings.ENABLE_METRICS_PUSH.preset(false)));
-        questions = new Questions(engine.links(), given.get(AdminSettings.RETRIES));
-        topicCalls = new TopicCalls(engine, questions);
-        configCalls = new ConfigCalls(engine, questions);
-        groupCalls = new GroupCalls(engine, questions);
-        shareGroupCalls = new ShareGroupCalls(engine, questions);
-        replicaCalls = new ReplicaCalls(engine, questions);
-        clusterCalls = new ClusterCalls(engine, questions);
-        accessCalls = new AccessCalls(engine, questions);
-        transactionCalls = new TransactionCalls(engine, questions);
+        runner = new CallRunner(engine.links(), given.get(AdminSettings.RETRIES));
+        topicCalls = new TopicCalls(engine, runner);
+        configCalls = new ConfigCalls(engine, runner);
+        groupCalls = new GroupCalls(engine, runner);
+        shareGroupCalls = new ShareGroupCalls(engine, runner);
+        replicaCalls = new ReplicaCalls(engine, runner);
+        clusterCalls = new ClusterCalls(engine, runner);
+        accessCalls = new AccessCalls(engine, runner);
+        transactionCalls = new TransactionCalls(engine, runner);
         engine.links().learnBrokers();
     }
 
@@ -94,7 +94,7 @@ public class KafkaAdminClient extends AdminClient {
             throw new IllegalArgumentException("A timeout must be 0 or more, not " + timeout + ".");
         }
         if (closed.getAndSet(true)) return;
-        questions.close(timeout, () -> {
+        runner.close(timeout, () -> {
             telemetry.close();
             registry.close();
             // The interrupt flag is cleared meanwhile, because closing on an interrupted thread would leave the

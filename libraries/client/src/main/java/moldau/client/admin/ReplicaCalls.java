@@ -21,16 +21,16 @@ import moldau.wire.Errors;
 /// Implements the calls of [Admin] for leader elections, reassignments and log directories.
 final class ReplicaCalls {
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    ReplicaCalls(moldau.client.Admin engine, Questions questions) {
+    ReplicaCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     ElectLeadersResult electLeaders(
             ElectionType electionType, Set<TopicPartition> partitions, ElectLeadersOptions options) {
-        return new ElectLeadersResult(questions.later(options, () -> {
+        return new ElectLeadersResult(runner.later(options, () -> {
             var found = new TreeMap<TopicPartition, Optional<Throwable>>();
             engine.replicas().elect(partitions, electionType == ElectionType.UNCLEAN).forEach((partition, outcome) ->
                     found.put(partition, outcome.error() == Errors.NONE ? Optional.empty()
@@ -45,7 +45,7 @@ final class ReplicaCalls {
         var wanted = new TreeMap<TopicPartition, List<Integer>>();
         reassignments.forEach((partition, to) ->
                 wanted.put(partition, to.map(NewPartitionReassignment::targetReplicas).orElse(List.of())));
-        return new AlterPartitionReassignmentsResult(questions.each(options, wanted.keySet(),
+        return new AlterPartitionReassignmentsResult(runner.each(options, wanted.keySet(),
                 () -> engine.replicas().move(wanted, options.allowReplicationFactorChange()), (all, partition) -> {
                     var outcome = all.get(partition);
                     if (outcome == null) Refused.check(Errors.UNKNOWN_TOPIC_OR_PARTITION, partition.toString(), null);
@@ -58,7 +58,7 @@ final class ReplicaCalls {
 
     ListPartitionReassignmentsResult listPartitionReassignments(
             Optional<Set<TopicPartition>> partitions, ListPartitionReassignmentsOptions options) {
-        return new ListPartitionReassignmentsResult(questions.later(options, () -> {
+        return new ListPartitionReassignmentsResult(runner.later(options, () -> {
             var found = new TreeMap<TopicPartition, PartitionReassignment>();
             engine.replicas().moving().forEach((partition, row) -> {
                 boolean isWanted = partitions.isEmpty() || partitions.get().contains(partition);
@@ -70,7 +70,7 @@ final class ReplicaCalls {
     }
 
     DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers, DescribeLogDirsOptions options) {
-        return new DescribeLogDirsResult(questions.one(options, brokers, this::directories));
+        return new DescribeLogDirsResult(runner.one(options, brokers, this::directories));
     }
 
     private Map<String, LogDirDescription> directories(int broker) {
@@ -93,7 +93,7 @@ final class ReplicaCalls {
 
     AlterReplicaLogDirsResult alterReplicaLogDirs(
             Map<TopicPartitionReplica, String> replicaAssignment, AlterReplicaLogDirsOptions options) {
-        return new AlterReplicaLogDirsResult(questions.one(options, replicaAssignment, (replica, directory) -> {
+        return new AlterReplicaLogDirsResult(runner.one(options, replicaAssignment, (replica, directory) -> {
             var partition = new TopicPartition(replica.topic(), replica.partition());
             var outcome = engine.replicas().moveInside(replica.brokerId(), Map.of(partition, directory)).get(partition);
             Refused.check(outcome.error(), replica.toString(), outcome.words());
@@ -105,7 +105,7 @@ final class ReplicaCalls {
             Collection<TopicPartitionReplica> replicas, DescribeReplicaLogDirsOptions options) {
         var futures = new LinkedHashMap<TopicPartitionReplica, KafkaFuture<ReplicaLogDirInfo>>();
         replicas.stream().collect(Collectors.groupingBy(TopicPartitionReplica::brokerId)).forEach((broker, its) ->
-                futures.putAll(questions.each(options, its, () -> directories(broker), ReplicaCalls::whereIs)));
+                futures.putAll(runner.each(options, its, () -> directories(broker), ReplicaCalls::whereIs)));
         return new DescribeReplicaLogDirsResult(futures);
     }
 

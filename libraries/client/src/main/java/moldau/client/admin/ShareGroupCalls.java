@@ -16,15 +16,15 @@ import moldau.client.common.Node;
 /// The calls of [Admin] about share groups.
 final class ShareGroupCalls {
     private final Groups groups;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    ShareGroupCalls(moldau.client.Admin engine, Questions questions) {
+    ShareGroupCalls(moldau.client.Admin engine, CallRunner runner) {
         this.groups = engine.groups();
-        this.questions = questions;
+        this.runner = runner;
     }
 
     DescribeShareGroupsResult describeShareGroups(Collection<String> groupIds, DescribeShareGroupsOptions options) {
-        return new DescribeShareGroupsResult(questions.one(options, groupIds, group -> {
+        return new DescribeShareGroupsResult(runner.one(options, groupIds, group -> {
             var found = groups.shares().describe(group, options.includeAuthorizedOperations());
             var at = groups.coordinator(group);
             List<ShareMemberDescription> members = found.members().stream()
@@ -40,7 +40,7 @@ final class ShareGroupCalls {
 
     ListShareGroupOffsetsResult listShareGroupOffsets(
             Map<String, ListShareGroupOffsetsSpec> groupSpecs, ListShareGroupOffsetsOptions options) {
-        return new ListShareGroupOffsetsResult(questions.one(options, groupSpecs, (group, spec) -> {
+        return new ListShareGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) -> {
             var found = new HashMap<TopicPartition, SharePartitionOffsetInfo>();
             groups.shares().offsets(group, spec.topicPartitions()).forEach((partition, it) ->
                     found.put(partition, it.start() < 0 ? null : new SharePartitionOffsetInfo(it.start(),
@@ -53,14 +53,14 @@ final class ShareGroupCalls {
     AlterShareGroupOffsetsResult alterShareGroupOffsets(
             String groupId, Map<TopicPartition, Long> offsets, AlterShareGroupOffsetsOptions options) {
         Map<TopicPartition, Long> starts = Map.copyOf(offsets);
-        return new AlterShareGroupOffsetsResult(questions.each(
+        return new AlterShareGroupOffsetsResult(runner.each(
                 options, starts.keySet(), () -> groups.shares().alterOffsets(groupId, starts), ShareGroupCalls::done));
     }
 
     DeleteShareGroupOffsetsResult deleteShareGroupOffsets(
             String groupId, Set<String> topics, DeleteShareGroupOffsetsOptions options) {
         Set<String> names = Set.copyOf(topics);
-        return new DeleteShareGroupOffsetsResult(questions.each(
+        return new DeleteShareGroupOffsetsResult(runner.each(
                 options, names, () -> groups.shares().deleteOffsets(groupId, names), ShareGroupCalls::done));
     }
 
@@ -70,7 +70,7 @@ final class ShareGroupCalls {
     }
 
     DeleteShareGroupsResult deleteShareGroups(Collection<String> groupIds, DeleteShareGroupsOptions options) {
-        return new DeleteShareGroupsResult(questions.one(options, groupIds, group -> {
+        return new DeleteShareGroupsResult(runner.one(options, groupIds, group -> {
             groups.delete(group);
             return null;
         }));

@@ -27,18 +27,18 @@ import moldau.wire.message.DeleteTopicsResponse;
 /// The calls of [Admin] about topics and their offsets.
 final class TopicCalls {
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    TopicCalls(moldau.client.Admin engine, Questions questions) {
+    TopicCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     CreateTopicsResult createTopics(Collection<NewTopic> newTopics, CreateTopicsOptions options) {
         var wanted = new LinkedHashMap<String, CreateTopicsRequest.Topic>();
         for (NewTopic each : newTopics) wanted.putIfAbsent(each.name(), row(each));
         return new CreateTopicsResult(
-                questions.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
+                runner.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
     }
 
     /// One topic's entry in a response, with the response's throttle time.
@@ -98,7 +98,7 @@ final class TopicCalls {
             Function<DeleteTopicsResponse.Topic, K> key, DeleteTopicsOptions options) {
         var wanted = new LinkedHashMap<K, DeleteTopicsRequest.Topic>();
         for (K each : topics) wanted.put(each, row.apply(each));
-        return questions.together(options, wanted, some -> {
+        return runner.together(options, wanted, some -> {
             var request = DeleteTopicsRequest.DEFAULT.withTopics(List.copyOf(some.values()))
                     .withTopicNames(some.values().stream().map(each -> each.name()).filter(Objects::nonNull).toList())
                     .withTimeoutMs(timeoutMs(options));
@@ -112,7 +112,7 @@ final class TopicCalls {
     }
 
     ListTopicsResult listTopics(ListTopicsOptions options) {
-        return new ListTopicsResult(questions.later(options, () -> {
+        return new ListTopicsResult(runner.later(options, () -> {
             var found = new TreeMap<String, TopicListing>();
             for (var each : engine.topics()) {
                 boolean isWanted = options.shouldListInternal() || !each.isInternal();
@@ -127,12 +127,12 @@ final class TopicCalls {
         boolean withOperations = options.includeAuthorizedOperations();
         if (topics instanceof TopicCollection.TopicNameCollection byName) {
             Collection<String> names = byName.topicNames();
-            return DescribeTopicsResult.ofTopicNames(questions.each(options, names,
+            return DescribeTopicsResult.ofTopicNames(runner.each(options, names,
                     () -> TopicViews.Described.of(engine, names),
                     (described, name) -> described.topic(name, withOperations)));
         }
         Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
-        return DescribeTopicsResult.ofTopicIds(questions.one(options, ids, id -> {
+        return DescribeTopicsResult.ofTopicIds(runner.one(options, ids, id -> {
             String name = TopicViews.named(TopicViews.names(engine, List.of(id)), id);
             return TopicViews.Described.of(engine, List.of(name)).topic(name, withOperations);
         }));
@@ -140,7 +140,7 @@ final class TopicCalls {
 
     CreatePartitionsResult createPartitions(
             Map<String, NewPartitions> newPartitions, CreatePartitionsOptions options) {
-        return new CreatePartitionsResult(questions.one(options, newPartitions, (topic, wanted) -> {
+        return new CreatePartitionsResult(runner.one(options, newPartitions, (topic, wanted) -> {
             engine.createPartitions(topic, wanted.totalCount(), wanted.assignments(), options.validateOnly());
             return null;
         }));
@@ -150,7 +150,7 @@ final class TopicCalls {
             Map<TopicPartition, RecordsToDelete> recordsToDelete, DeleteRecordsOptions options) {
         var before = new TreeMap<TopicPartition, Long>();
         recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
-        return new DeleteRecordsResult(questions.one(options, before, (partition, offset) -> {
+        return new DeleteRecordsResult(runner.one(options, before, (partition, offset) -> {
             var row = engine.deleteRecords(Map.of(partition, offset)).get(partition);
             Refused.check(row == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : row.errorCode(), partition.toString(),
                     null);
@@ -167,9 +167,9 @@ final class TopicCalls {
         byte isolation = options.isolationLevel().id();
         CompletableFuture<Map<TopicPartition, moldau.client.Admin.Position>> together = wanted.size() < 2
                 ? CompletableFuture.completedFuture(Map.of())
-                : questions.later(options, () -> engine.offsetsAtOnce(wanted, isolation)).toCompletionStage()
+                : runner.later(options, () -> engine.offsetsAtOnce(wanted, isolation)).toCompletionStage()
                         .exceptionally(_ -> Map.of()).toCompletableFuture();
-        return new ListOffsetsResult(questions.one(options, wanted, (partition, timestamp) -> {
+        return new ListOffsetsResult(runner.one(options, wanted, (partition, timestamp) -> {
             var at = together.join().get(partition);
             if (at == null) at = engine.offsets(Map.of(partition, timestamp), isolation).get(partition);
             return new ListOffsetsResult.ListOffsetsResultInfo(at.offset(), at.timestampMs(),

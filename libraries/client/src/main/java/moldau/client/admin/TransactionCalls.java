@@ -7,33 +7,33 @@ import moldau.client.TransactionStates;
 /// The calls of [Admin] about producers and their transactions.
 final class TransactionCalls {
     private final moldau.client.Admin engine;
-    private final Questions questions;
+    private final CallRunner runner;
 
-    TransactionCalls(moldau.client.Admin engine, Questions questions) {
+    TransactionCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
-        this.questions = questions;
+        this.runner = runner;
     }
 
     DescribeProducersResult describeProducers(
             Collection<TopicPartition> partitions, DescribeProducersOptions options) {
         int broker = options.brokerId().orElse(TransactionStates.LEADER);
-        return new DescribeProducersResult(questions.one(options, partitions, each ->
+        return new DescribeProducersResult(runner.one(options, partitions, each ->
                 TransactionViews.producers(engine.transactions().producers(each, broker))));
     }
 
     DescribeTransactionsResult describeTransactions(
             Collection<String> transactionalIds, DescribeTransactionsOptions options) {
-        return new DescribeTransactionsResult(questions.one(options, transactionalIds, each ->
+        return new DescribeTransactionsResult(runner.one(options, transactionalIds, each ->
                 TransactionViews.description(engine.transactions().describe(each))));
     }
 
     ListTransactionsResult listTransactions(ListTransactionsOptions options) {
-        return new ListTransactionsResult(questions.later(options, () ->
+        return new ListTransactionsResult(runner.later(options, () ->
                 TransactionViews.listed(engine.transactions().list(TransactionViews.request(options)))));
     }
 
     AbortTransactionResult abortTransaction(AbortTransactionSpec spec, AbortTransactionOptions options) {
-        return new AbortTransactionResult(questions.later(options, () -> {
+        return new AbortTransactionResult(runner.later(options, () -> {
             engine.transactions().abort(
                     spec.topicPartition(), spec.producerId(), spec.producerEpoch(), spec.coordinatorEpoch());
             return null;
@@ -41,7 +41,7 @@ final class TransactionCalls {
     }
 
     FenceProducersResult fenceProducers(Collection<String> transactionalIds, FenceProducersOptions options) {
-        return new FenceProducersResult(questions.one(options, transactionalIds, each -> {
+        return new FenceProducersResult(runner.one(options, transactionalIds, each -> {
             var next = engine.transactions().terminate(each);
             return new FenceProducersResult.Next(next.producerId(), next.producerEpoch());
         }));
@@ -49,7 +49,7 @@ final class TransactionCalls {
 
     TerminateTransactionResult forceTerminateTransaction(
             String transactionalId, TerminateTransactionOptions options) {
-        return new TerminateTransactionResult(questions.later(options, () -> {
+        return new TerminateTransactionResult(runner.later(options, () -> {
             engine.transactions().terminate(transactionalId);
             return null;
         }));

@@ -114,7 +114,7 @@ abstract class BuiltIn implements ConsumerPartitionAssignor {
         var members = new ArrayList<Assignor.Member>();
         subscriptions.forEach((id, each) -> members.add(new Assignor.Member(id, each.groupInstanceId().orElse(null),
                 each.topics(), each.ownedPartitions(), each.generationId().orElse(-1),
-                Programs.bytes(each.userData()), each.rackId().orElse(null))));
+                AssignorAdapter.bytes(each.userData()), each.rackId().orElse(null))));
         var shares = new HashMap<String, List<TopicPartition>>();
         assignor.assign(members, counts, racks).shares().forEach((id, its) -> shares.put(id, its.partitions()));
         return shares;

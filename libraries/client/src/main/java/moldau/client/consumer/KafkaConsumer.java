@@ -52,9 +52,9 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private final boolean isClassic;
     private final Duration timeout;
     private final Patience patience = new Patience();
-    private final SoleUser user = new SoleUser();
+    private final SingleThreadGuard guard = new SingleThreadGuard();
     private final Committing committing;
-    private final Questions questions;
+    private final ConsumerLookups lookups;
     private final Selection selection;
 
     public KafkaConsumer(Map<String, Object> configs) {
@@ -93,7 +93,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             this.metrics = new ConsumerMetrics(plugins.registry, !groupId.isEmpty());
             this.engine = moldau.client.Consumer.open(
                     null, given.texts(), new RecordShape<>(plugins.keyDeserializer, plugins.valueDeserializer),
-                    Programs.all(plugins.assignors, this::whoAmI, this::clusterOf), metrics);
+                    AssignorAdapter.all(plugins.assignors, this::whoAmI, this::clusterOf), metrics);
         } catch (Throwable e) {
             plugins.close();
             if (e instanceof IllegalArgumentException) throw new ConfigException(e.getMessage());
@@ -101,7 +101,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         }
         this.committing = new Committing(engine, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
-        this.questions = new Questions(engine.admin(), patience, given);
+        this.lookups = new ConsumerLookups(engine.admin(), patience, given);
         LinkMetrics.register(plugins.registry.group("consumer-metrics"), engine.admin().links());
         this.telemetry = new TelemetryPush(engine.admin().links(), engine.leaders()::endpoints, plugins.registry,
                 given.get(ConnectionSettings.ENABLE_METRICS_PUSH));
@@ -120,13 +120,13 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Set<TopicPartition> assignment() {
-        return user.use(() -> Set.copyOf(engine.assignment()));
+        return guard.use(() -> Set.copyOf(engine.assignment()));
     }
 
     /// Returns the subscribed topics, including those that match a pattern. It is empty after [#assign].
     @Override
     public Set<String> subscription() {
-        return user.use(() -> selection.isByGroup() ? Set.copyOf(engine.topics()) : Set.of());
+        return guard.use(() -> selection.isByGroup() ? Set.copyOf(engine.topics()) : Set.of());
     }
 
     @Override
@@ -136,12 +136,12 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void subscribe(Collection<String> topics, ConsumerRebalanceListener callback) {
-        subscribe(topics, new TypedListener(callback));
+        subscribe(topics, new ListenerAdapter(callback));
     }
 
     private void subscribe(Collection<String> topics, RebalanceListener listener) {
         Selection.checkTopics(topics);
-        user.run(() -> selection.topics(topics, listener));
+        guard.run(() -> selection.topics(topics, listener));
     }
 
     @Override
@@ -151,12 +151,12 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void subscribe(Pattern pattern, ConsumerRebalanceListener callback) {
-        subscribe(pattern, new TypedListener(callback));
+        subscribe(pattern, new ListenerAdapter(callback));
     }
 
     private void subscribe(Pattern pattern, RebalanceListener listener) {
         Selection.checkPattern(pattern == null ? null : pattern.pattern());
-        user.run(() -> selection.pattern(pattern, listener));
+        guard.run(() -> selection.pattern(pattern, listener));
     }
 
     /// Subscribes to the topics that match a regular expression. The broker does the matching.
@@ -170,25 +170,25 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// Subscribes as [#subscribe(SubscriptionPattern)] does, with a listener for rebalances.
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
-        subscribe(pattern, new TypedListener(callback));
+        subscribe(pattern, new ListenerAdapter(callback));
     }
 
     private void subscribe(SubscriptionPattern pattern, RebalanceListener listener) {
         if (isClassic) throw new UnsupportedOperationException("A SubscriptionPattern needs group.protocol=consumer.");
         Selection.checkPattern(pattern == null ? null : pattern.pattern());
-        user.run(() -> selection.matching(pattern.pattern(), listener));
+        guard.run(() -> selection.matching(pattern.pattern(), listener));
     }
 
     @Override
     public void assign(Collection<TopicPartition> partitions) {
         Selection.checkPartitions(partitions);
-        user.run(() -> selection.partitions(partitions));
+        guard.run(() -> selection.partitions(partitions));
     }
 
     /// Leaves the group and releases all partitions. Unlike [#close], it makes no automatic commit.
     @Override
     public void unsubscribe() {
-        user.run(selection::nothing);
+        guard.run(selection::nothing);
     }
 
     /// Returns at most `max.poll.records` records, and waits up to `timeout` for the first.
@@ -199,7 +199,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
         Duration limited = Patience.limited(timeout);
-        return user.use(() -> {
+        return guard.use(() -> {
             if (selection.isNothing()) {
                 throw new IllegalStateException("There is nothing to poll: subscribe to topics or assign partitions.");
             }
@@ -241,7 +241,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void commitPositions(Duration timeout) {
-        user.run(() -> {
+        guard.run(() -> {
             selection.needGroup();
             committing.now(engine.positions(), timeout);
         });
@@ -261,7 +261,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-        user.run(() -> {
+        guard.run(() -> {
             selection.needGroup();
             committing.now(Map.copyOf(offsets), timeout);
         });
@@ -278,7 +278,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void commitPositionsLater(OffsetCommitCallback callback) {
-        user.run(() -> {
+        guard.run(() -> {
             selection.needGroup();
             committing.later(engine.positions(), callback);
         });
@@ -289,7 +289,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @param callback runs on this thread, in a later poll, commit or close; may be null
     @Override
     public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
-        user.run(() -> {
+        guard.run(() -> {
             selection.needGroup();
             committing.later(Map.copyOf(offsets), callback);
         });
@@ -298,12 +298,12 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     @Override
     public void seek(TopicPartition partition, long offset) {
         if (offset < 0) throw new IllegalArgumentException("An offset cannot be negative: " + offset);
-        user.run(() -> engine.seek(partition, offset));
+        guard.run(() -> engine.seek(partition, offset));
     }
 
     @Override
     public void seek(TopicPartition partition, OffsetAndMetadata offsetAndMetadata) {
-        user.run(() -> engine.seek(partition, offsetAndMetadata));
+        guard.run(() -> engine.seek(partition, offsetAndMetadata));
     }
 
     /// Moves the position of these partitions.
@@ -311,7 +311,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @param partitions empty for all assigned partitions
     @Override
     public void seekToBeginning(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.seekToBeginning(orAll(partitions)));
+        guard.run(() -> engine.seekToBeginning(orAll(partitions)));
     }
 
     /// Moves the position of these partitions.
@@ -319,7 +319,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @param partitions empty for all assigned partitions
     @Override
     public void seekToEnd(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.seekToEnd(orAll(partitions)));
+        guard.run(() -> engine.seekToEnd(orAll(partitions)));
     }
 
     private Collection<TopicPartition> orAll(Collection<TopicPartition> partitions) {
@@ -338,7 +338,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private long awaitPosition(TopicPartition partition, Duration timeout) {
-        return user.use(() -> engine.position(partition, Patience.limited(timeout)));
+        return guard.use(() -> engine.position(partition, Patience.limited(timeout)));
     }
 
     @Override
@@ -353,11 +353,11 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Map<TopicPartition, OffsetAndMetadata> fetchCommitted(Set<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> {
+        return guard.use(() -> {
             selection.needGroup();
             long begunNanos = System.nanoTime();
             try {
-                return questions.committed(groupId, partitions, timeout);
+                return lookups.committed(groupId, partitions, timeout);
             } finally {
                 metrics.askedCommitted(System.nanoTime() - begunNanos);
             }
@@ -400,7 +400,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private List<PartitionInfo> fetchPartitions(String topic, Duration timeout) {
-        return user.use(() -> questions.partitions(topic, timeout));
+        return guard.use(() -> lookups.partitions(topic, timeout));
     }
 
     @Override
@@ -414,7 +414,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Map<String, List<PartitionInfo>> fetchTopics(Duration timeout) {
-        Cluster cluster = user.use(() -> questions.topics(timeout));
+        Cluster cluster = guard.use(() -> lookups.topics(timeout));
         var all = new TreeMap<String, List<PartitionInfo>>();
         for (String each : cluster.topics()) all.put(each, cluster.partitionsForTopic(each));
         return all;
@@ -422,17 +422,17 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Set<TopicPartition> paused() {
-        return user.use(() -> Set.copyOf(engine.paused()));
+        return guard.use(() -> Set.copyOf(engine.paused()));
     }
 
     @Override
     public void pause(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.pause(partitions));
+        guard.run(() -> engine.pause(partitions));
     }
 
     @Override
     public void resume(Collection<TopicPartition> partitions) {
-        user.run(() -> engine.resume(partitions));
+        guard.run(() -> engine.resume(partitions));
     }
 
     @Override
@@ -456,7 +456,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
                         + partition);
             }
         });
-        return user.use(() -> questions.offsets(timestampsToSearch, timeout));
+        return guard.use(() -> lookups.offsets(timestampsToSearch, timeout));
     }
 
     @Override
@@ -470,7 +470,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Map<TopicPartition, Long> fetchStarts(Collection<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> questions.edges(partitions, Admin.EARLIEST, timeout));
+        return guard.use(() -> lookups.edges(partitions, Admin.EARLIEST, timeout));
     }
 
     @Override
@@ -484,8 +484,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private Map<TopicPartition, Long> fetchEnds(Collection<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> {
-            Map<TopicPartition, Long> ends = questions.edges(partitions, Admin.LATEST, timeout);
+        return guard.use(() -> {
+            Map<TopicPartition, Long> ends = lookups.edges(partitions, Admin.LATEST, timeout);
             engine.updateLag(ends);
             return ends;
         });
@@ -493,7 +493,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public OptionalLong currentLag(TopicPartition topicPartition) {
-        long lag = user.use(() -> {
+        long lag = guard.use(() -> {
             engine.requestLag(topicPartition);
             return engine.lag(topicPartition);
         });
@@ -502,7 +502,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public ConsumerGroupMetadata groupMetadata() {
-        return user.use(() -> {
+        return guard.use(() -> {
             selection.needGroup();
             return whoAmI();
         });
@@ -520,8 +520,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void rejoin() {
-        if (!isClassic && user.isClosed()) return;
-        user.run(() -> {
+        if (!isClassic && guard.isClosed()) return;
+        guard.run(() -> {
             if (isClassic && groupId.isEmpty()) {
                 throw new IllegalStateException("Only a member of a group can ask for a rebalance: set group.id.");
             }
@@ -555,16 +555,16 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void shutDown(CloseOptions option) {
-        if (user.isClosed()) return;
+        if (guard.isClosed()) return;
         Duration limited = Patience.limited(option.timeout().orElse(CLOSE_TIMEOUT));
-        user.run(() -> {
+        guard.run(() -> {
             // A listener or a callback may call this again from within.
             if (!patience.stopWaking()) return;
             telemetry.close();
             try {
                 engine.close(limited, option.groupMembershipOperation());
             } finally {
-                user.close();
+                guard.close();
                 plugins.close();
             }
             Patience.checkInterrupt();

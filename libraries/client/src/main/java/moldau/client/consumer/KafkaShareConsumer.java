@@ -44,7 +44,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Patience patience = new Patience();
-    private final SoleUser user = new SoleUser();
+    private final SingleThreadGuard guard = new SingleThreadGuard();
     private final boolean isExplicit;
     private final Duration timeout;
     private final ConsumerPlugins<K, V> plugins;
@@ -269,13 +269,13 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private void shutDown(Duration timeout) {
         Duration limited = Patience.limited(timeout);
         // A call from the acknowledgement callback must throw below, even if the callback runs during close().
-        if (user.isClosed() && !isCallingBack) return;
+        if (guard.isClosed() && !isCallingBack) return;
         run(() -> {
             // Pending acknowledgements are sent even on an interrupted thread, or processed records would be
             // redelivered.
             boolean wasInterrupted = Thread.interrupted();
             try (plugins) {
-                user.close();
+                guard.close();
                 engine.close(limited);
                 callBack();
             } finally {
@@ -291,7 +291,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     private <A> A use(Supplier<A> step) {
-        return user.use(() -> {
+        return guard.use(() -> {
             if (isCallingBack) throw new IllegalStateException("A share consumer cannot be used by its own callback.");
             return step.get();
         });

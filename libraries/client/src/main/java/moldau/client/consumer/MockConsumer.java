@@ -118,7 +118,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public synchronized void subscribe(Collection<String> topics, ConsumerRebalanceListener callback) {
-        become(Selection.By.TOPICS, TypedListener.needed(callback));
+        become(Selection.By.TOPICS, ListenerAdapter.needed(callback));
         this.topics = Set.copyOf(topics);
     }
 
@@ -140,14 +140,14 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public synchronized void subscribe(Pattern pattern, ConsumerRebalanceListener callback) {
-        TypedListener.needed(callback);
+        ListenerAdapter.needed(callback);
         subscribe(pattern);
         listener = callback;
     }
 
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
-        matching(pattern, TypedListener.needed(callback));
+        matching(pattern, ListenerAdapter.needed(callback));
     }
 
     @Override

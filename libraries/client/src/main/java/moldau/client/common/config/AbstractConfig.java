@@ -138,7 +138,7 @@ public class AbstractConfig {
 
     /// Returns a copy of the given settings, with variables resolved.
     public Map<String, Object> originals() {
-        return new NotingMap(originals, "", false);
+        return new TrackingMap(originals, "", false);
     }
 
     public Map<String, Object> originals(Map<String, Object> configOverrides) {
@@ -163,7 +163,7 @@ public class AbstractConfig {
     }
 
     public Map<String, Object> originalsWithPrefix(String prefix, boolean strip) {
-        var found = new NotingMap(Map.of(), prefix, !strip);
+        var found = new TrackingMap(Map.of(), prefix, !strip);
         originals.forEach((name, value) -> {
             if (name.startsWith(prefix) && name.length() > prefix.length()) {
                 found.put(strip ? name.substring(prefix.length()) : name, value);
@@ -175,7 +175,7 @@ public class AbstractConfig {
     /// Returns all values, with `PREFIX.name` overriding `name`. A setting `PREFIX.word.name` is returned as
     /// `word.name`.
     public Map<String, Object> valuesWithPrefixOverride(String prefix) {
-        var found = new NotingMap(values, prefix, true);
+        var found = new TrackingMap(values, prefix, true);
         originalsWithPrefix(prefix).forEach((name, value) -> {
             Map<String, ConfigDef.ConfigKey> keys = definition.configKeys();
             ConfigDef.ConfigKey key = keys.getOrDefault(name, keys.get(name.substring(name.indexOf('.') + 1)));
@@ -187,8 +187,8 @@ public class AbstractConfig {
     /// Returns only the values with the prefix if there are any, and otherwise all values.
     public Map<String, Object> valuesWithPrefixAllOrNothing(String prefix) {
         Map<String, Object> prefixed = originalsWithPrefix(prefix);
-        if (prefixed.isEmpty()) return new NotingMap(values, "", true);
-        var found = new NotingMap(Map.of(), prefix, true);
+        if (prefixed.isEmpty()) return new TrackingMap(values, "", true);
+        var found = new TrackingMap(Map.of(), prefix, true);
         prefixed.forEach((name, value) -> {
             ConfigDef.ConfigKey key = definition.configKeys().get(name);
             if (key != null) found.put(name, ConfigDef.parseValue(key, value, true));
@@ -198,7 +198,7 @@ public class AbstractConfig {
 
     /// Returns a copy of the values of all defined settings, including defaults.
     public Map<String, ?> values() {
-        return new NotingMap(values, "", false);
+        return new TrackingMap(values, "", false);
     }
 
     public Map<String, ?> nonInternalValues() {
@@ -270,11 +270,11 @@ public class AbstractConfig {
     }
 
     /// A copy of some settings that marks each setting as used when a plug-in looks it up.
-    private final class NotingMap extends HashMap<String, Object> {
+    private final class TrackingMap extends HashMap<String, Object> {
         private final String prefix;
         private final boolean alsoWithout;
 
-        NotingMap(Map<String, ?> content, String prefix, boolean alsoWithout) {
+        TrackingMap(Map<String, ?> content, String prefix, boolean alsoWithout) {
             super(content);
             this.prefix = prefix;
             this.alsoWithout = alsoWithout;

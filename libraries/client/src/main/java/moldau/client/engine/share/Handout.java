@@ -45,7 +45,7 @@ final class Handout<R> {
     /// The acknowledgements of one partition that are sent together.
     ///
     /// @param renewed the records that a poll returns again if the broker renews their locks
-    record Verdicts<R>(TopicIdPartition partition, List<Range> ranges, Handout<R> renewed) {
+    record Acks<R>(TopicIdPartition partition, List<Range> ranges, Handout<R> renewed) {
         /// Returns the acknowledged offsets, including gaps, which Kafka's client also passes to the callback.
         Set<Long> offsets() {
             var offsets = new TreeSet<Long>();
@@ -138,7 +138,7 @@ final class Handout<R> {
     }
 
     /// Returns the unsent acknowledgements and marks them as sent, or returns null if there are none.
-    Verdicts<R> takeVerdicts() {
+    Acks<R> takeAcks() {
         var ranges = new ArrayList<Range>();
         var renewed = new Handout<R>(partition, broker);
         for (Entry<R> each : entries) {
@@ -149,6 +149,6 @@ final class Handout<R> {
                     !ranges.isEmpty() && ranges.getLast().type == each.type && ranges.getLast().last + 1 == each.first;
             ranges.add(new Range(continues ? ranges.removeLast().first : each.first, each.last, each.type));
         }
-        return ranges.isEmpty() ? null : new Verdicts<>(partition, ranges, renewed);
+        return ranges.isEmpty() ? null : new Acks<>(partition, ranges, renewed);
     }
 }

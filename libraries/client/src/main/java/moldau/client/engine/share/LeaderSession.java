@@ -52,7 +52,7 @@ final class LeaderSession<R> {
     /// Receives the results of requests, on the program's thread.
     interface Listener<R> {
         /// @param failure null if the broker has accepted the acknowledgements
-        void acknowledged(Handout.Verdicts<R> verdicts, Refused failure);
+        void acknowledged(Handout.Acks<R> acks, Refused failure);
 
         /// A partition has records, or an error.
         void fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row);
@@ -92,12 +92,12 @@ final class LeaderSession<R> {
     /// Sends a ShareFetch request.
     ///
     /// @param waitMs how long the broker may wait for records, capped at `fetch.max.wait.ms`
-    /// @param verdicts the acknowledgements to piggyback, which must not include renewals
+    /// @param acks the acknowledgements to piggyback, which must not include renewals
     void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, long waitMs,
-            List<Handout.Verdicts<R>> verdicts) {
+            List<Handout.Acks<R>> acks) {
         if (!at.equals(endpoint)) lose();
         endpoint = at;
-        List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.SHARE_SESSION_NOT_FOUND);
+        List<Handout.Acks<R>> sent = sendable(acks, Errors.SHARE_SESSION_NOT_FOUND);
         var named = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
         for (TopicIdPartition each : wanted) if (!known.contains(each)) named.put(each, List.of());
         named.putAll(ranges(sent));
@@ -135,7 +135,7 @@ final class LeaderSession<R> {
 
     private void fetched(
             int during, ShareFetchResponse answer, Throwable failure, Set<TopicIdPartition> wanted,
-            List<Handout.Verdicts<R>> sent) {
+            List<Handout.Acks<R>> sent) {
         if (failure != null || answer.errorCode() != Errors.NONE) {
             failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, false);
             return;
@@ -145,7 +145,7 @@ final class LeaderSession<R> {
         for (var topic : answer.responses()) {
             for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
         }
-        for (Handout.Verdicts<R> each : sent) {
+        for (Handout.Acks<R> each : sent) {
             var row = rows.get(Place.of(each.partition()));
             listener.acknowledged(each, row == null ? unanswered(each)
                     : refusal(each, row.acknowledgeErrorCode(), row.acknowledgeErrorMessage()));
@@ -168,8 +168,8 @@ final class LeaderSession<R> {
     ///
     /// @param closes whether to close the session, which releases the member's remaining records
     /// @return a future that completes on the program's thread, after the listener was called
-    CompletableFuture<Void> acknowledge(List<Handout.Verdicts<R>> verdicts, boolean closes) {
-        List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.NOT_LEADER_OR_FOLLOWER);
+    CompletableFuture<Void> acknowledge(List<Handout.Acks<R>> acks, boolean closes) {
+        List<Handout.Acks<R>> sent = sendable(acks, Errors.NOT_LEADER_OR_FOLLOWER);
         if (epoch == OPENS || sent.isEmpty() && !closes) return CompletableFuture.completedFuture(null);
         var request = new ShareAcknowledgeRequest(context.groupId(), member, closes ? CLOSES : nextEpoch(),
                 sent.stream().anyMatch(it -> !it.renewed().isEmpty()),
@@ -189,7 +189,7 @@ final class LeaderSession<R> {
     }
 
     private void acknowledged(
-            int during, ShareAcknowledgeResponse answer, Throwable failure, List<Handout.Verdicts<R>> sent) {
+            int during, ShareAcknowledgeResponse answer, Throwable failure, List<Handout.Acks<R>> sent) {
         if (failure != null || answer.errorCode() != Errors.NONE) {
             failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, true);
             return;
@@ -198,7 +198,7 @@ final class LeaderSession<R> {
         for (var topic : answer.responses()) {
             for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
         }
-        for (Handout.Verdicts<R> each : sent) {
+        for (Handout.Acks<R> each : sent) {
             var row = rows.get(Place.of(each.partition()));
             if (!each.renewed().isEmpty()) listener.lockedFor(answer.acquisitionLockTimeoutMs());
             listener.acknowledged(each, row == null
@@ -208,19 +208,19 @@ final class LeaderSession<R> {
 
     /// Returns the acknowledgements to send. Without a session they fail instead, because the broker has released their
     /// records.
-    private List<Handout.Verdicts<R>> sendable(List<Handout.Verdicts<R>> verdicts, short error) {
-        if (epoch != OPENS) return verdicts;
-        for (Handout.Verdicts<R> each : verdicts) listener.acknowledged(each, lost(each, error));
+    private List<Handout.Acks<R>> sendable(List<Handout.Acks<R>> acks, short error) {
+        if (epoch != OPENS) return acks;
+        for (Handout.Acks<R> each : acks) listener.acknowledged(each, lost(each, error));
         return List.of();
     }
 
     /// @param isCommit whether the request was a ShareAcknowledge, for which Kafka's client reports a lost session as
     ///     NOT_LEADER_OR_FOLLOWER
-    private void failed(int during, Throwable why, List<Handout.Verdicts<R>> sent, boolean isCommit) {
+    private void failed(int during, Throwable why, List<Handout.Acks<R>> sent, boolean isCommit) {
         if (during == life) lose();
         short error = why instanceof Refused refused ? refused.code() : Errors.NETWORK_EXCEPTION;
         boolean isLost = error == Errors.SHARE_SESSION_NOT_FOUND || error == Errors.INVALID_SHARE_SESSION_EPOCH;
-        for (Handout.Verdicts<R> each : sent) {
+        for (Handout.Acks<R> each : sent) {
             listener.acknowledged(each, isLost
                     ? lost(each, isCommit ? Errors.NOT_LEADER_OR_FOLLOWER : error)
                     : refusal(each, error, why.getMessage()));
@@ -275,9 +275,9 @@ final class LeaderSession<R> {
         return new Uuid(partition.topicId().getMostSignificantBits(), partition.topicId().getLeastSignificantBits());
     }
 
-    private static <R> Map<TopicIdPartition, List<Handout.Range>> ranges(List<Handout.Verdicts<R>> verdicts) {
+    private static <R> Map<TopicIdPartition, List<Handout.Range>> ranges(List<Handout.Acks<R>> acks) {
         var all = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
-        for (var each : verdicts) all.computeIfAbsent(each.partition(), _ -> new ArrayList<>()).addAll(each.ranges());
+        for (var each : acks) all.computeIfAbsent(each.partition(), _ -> new ArrayList<>()).addAll(each.ranges());
         for (List<Handout.Range> each : all.values()) each.sort(Comparator.comparingLong(Handout.Range::first));
         return all;
     }
@@ -296,16 +296,16 @@ final class LeaderSession<R> {
         return new Refused(error, "group " + context.groupId(), words);
     }
 
-    private static Refused refusal(Handout.Verdicts<?> of, short error, String words) {
+    private static Refused refusal(Handout.Acks<?> of, short error, String words) {
         return error == Errors.NONE ? null : new Refused(error, of.partition().topicPartition().toString(), words);
     }
 
-    private static Refused lost(Handout.Verdicts<?> of, short error) {
+    private static Refused lost(Handout.Acks<?> of, short error) {
         return refusal(of, error, "the share session with the broker that delivered these records was lost; they will"
                 + " be delivered again");
     }
 
-    private static Refused unanswered(Handout.Verdicts<?> of) {
+    private static Refused unanswered(Handout.Acks<?> of) {
         return refusal(of, Errors.UNKNOWN_SERVER_ERROR,
                 "the broker's response does not mention these acknowledgements");
     }

@@ -67,9 +67,9 @@ public final class ShareWorker<R> {
     private final Map<TopicPartition, Handout<R>> held = new LinkedHashMap<>();
     /// The records whose locks were renewed, which a poll returns again.
     private final ArrayDeque<Handout<R>> renewed = new ArrayDeque<>();
-    private final Map<Integer, List<Handout.Verdicts<R>>> unsent = new TreeMap<>();
+    private final Map<Integer, List<Handout.Acks<R>>> unsent = new TreeMap<>();
     /// The acknowledgements in flight. Each maps to the results of the commit that waits for it, or to null.
-    private final Map<Handout.Verdicts<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
+    private final Map<Handout.Acks<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
     private boolean hasFailureToThrow;
@@ -145,10 +145,10 @@ public final class ShareWorker<R> {
         gather();
         var awaited = new ArrayList<CompletableFuture<Void>>();
         for (LeaderSession<R> each : sessions.values()) {
-            List<Handout.Verdicts<R>> verdicts = takeUnsent(each.broker);
+            List<Handout.Acks<R>> acks = takeUnsent(each.broker);
             // Closing the connection also closes the session, and avoids queueing behind a fetch that waits at the
             // broker.
-            if (!isLast || !verdicts.isEmpty() || !each.isFetching()) awaited.add(each.acknowledge(verdicts, true));
+            if (!isLast || !acks.isEmpty() || !each.isFetching()) awaited.add(each.acknowledge(acks, true));
         }
         CompletableFuture<Void> left = member.leave().whenComplete((_, _) -> context.inbox().nudge());
         try {
@@ -296,7 +296,7 @@ public final class ShareWorker<R> {
     private boolean unpack() {
         while (unpacked.isEmpty() && !fetched.isEmpty()) {
             Fetched next = fetched.poll();
-            unpacked.addAll(Unpacking.of(
+            unpacked.addAll(ShareFetchDecoder.of(
                     next.partition, next.broker, next.row, shape, context.settings().get(ConsumerSettings.CHECK_CRCS)));
         }
         return !unpacked.isEmpty();
@@ -337,12 +337,12 @@ public final class ShareWorker<R> {
         long deadlineMs = links.nowMs() + timeout.toMillis();
         var results = new HashMap<TopicIdPartition, Refused>();
         gather();
-        List<Handout.Verdicts<R>> mine = unsent.values().stream().flatMap(List::stream).toList();
-        for (Handout.Verdicts<R> each : mine) underWay.put(each, results);
+        List<Handout.Acks<R>> mine = unsent.values().stream().flatMap(List::stream).toList();
+        for (Handout.Acks<R> each : mine) underWay.put(each, results);
         sendUnsent();
         await(() -> mine.stream().noneMatch(underWay::containsKey), deadlineMs, beforeWait);
         var told = new HashMap<>(results);
-        for (Handout.Verdicts<R> each : mine) {
+        for (Handout.Acks<R> each : mine) {
             if (!underWay.containsKey(each)) continue;
             told.put(each.partition(), new Refused(Errors.REQUEST_TIMED_OUT,
                     each.partition().topicPartition().toString(),
@@ -365,14 +365,14 @@ public final class ShareWorker<R> {
     }
 
     private void gather(Handout<R> handout) {
-        Handout.Verdicts<R> verdicts = handout.takeVerdicts();
-        if (verdicts != null) unsent.computeIfAbsent(handout.broker, _ -> new ArrayList<>()).add(verdicts);
+        Handout.Acks<R> acks = handout.takeAcks();
+        if (acks != null) unsent.computeIfAbsent(handout.broker, _ -> new ArrayList<>()).add(acks);
     }
 
-    private List<Handout.Verdicts<R>> takeUnsent(int broker) {
-        List<Handout.Verdicts<R>> verdicts = Objects.requireNonNullElse(unsent.remove(broker), List.of());
-        for (Handout.Verdicts<R> each : verdicts) underWay.putIfAbsent(each, null);
-        return verdicts;
+    private List<Handout.Acks<R>> takeUnsent(int broker) {
+        List<Handout.Acks<R>> acks = Objects.requireNonNullElse(unsent.remove(broker), List.of());
+        for (Handout.Acks<R> each : acks) underWay.putIfAbsent(each, null);
+        return acks;
     }
 
     private void sendUnsent() {
@@ -428,16 +428,16 @@ public final class ShareWorker<R> {
 
     private final class Answers implements LeaderSession.Listener<R> {
         @Override
-        public void acknowledged(Handout.Verdicts<R> verdicts, Refused failure) {
-            Map<TopicIdPartition, Refused> commit = underWay.remove(verdicts);
-            if (commit != null) commit.putIfAbsent(verdicts.partition(), failure);
+        public void acknowledged(Handout.Acks<R> acks, Refused failure) {
+            Map<TopicIdPartition, Refused> commit = underWay.remove(acks);
+            if (commit != null) commit.putIfAbsent(acks.partition(), failure);
             long count = 0;
-            for (Handout.Range each : verdicts.ranges()) count += each.last() - each.first() + 1;
+            for (Handout.Range each : acks.ranges()) count += each.last() - each.first() + 1;
             counts.acknowledgements.addAndGet(count);
             if (failure != null) counts.failedAcknowledgements.addAndGet(count);
-            else if (!verdicts.renewed().isEmpty()) handAgain(verdicts.renewed());
+            else if (!acks.renewed().isEmpty()) handAgain(acks.renewed());
             if (!keepsOutcomes) return;
-            outcomes.add(new Outcome(verdicts.partition(), verdicts.offsets(), verdicts.recordCount(), failure));
+            outcomes.add(new Outcome(acks.partition(), acks.offsets(), acks.recordCount(), failure));
         }
 
         @Override

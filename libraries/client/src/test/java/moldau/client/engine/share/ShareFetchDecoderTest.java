@@ -15,7 +15,7 @@ import moldau.wire.batch.Records;
 import moldau.wire.message.ShareFetchResponse;
 import org.junit.jupiter.api.Test;
 
-class UnpackingTest {
+class ShareFetchDecoderTest {
     private static final TopicIdPartition PARTITION = new TopicIdPartition(new Uuid(1, 2), 0, "t");
 
     @Test
@@ -32,11 +32,11 @@ class UnpackingTest {
             return at.offset();
         };
 
-        List<Handout<Long>> handouts = Unpacking.of(PARTITION, 1, row, shape, true);
+        List<Handout<Long>> handouts = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
 
         assertEquals(List.of(List.of(0L), List.of(), List.of(2L)), handouts.stream().map(Handout::records).toList());
         assertSame(error, handouts.get(1).failure());
-        assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
+        assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeAcks().ranges());
     }
 
     /// A poll that holds records of another partition must not end by it, or the next one would accept those unseen.
@@ -66,11 +66,11 @@ class UnpackingTest {
             }
         };
 
-        List<Handout<Long>> handouts = Unpacking.of(PARTITION, 1, row, shape, true);
+        List<Handout<Long>> handouts = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
 
         assertEquals(List.of(List.of(0L), List.of()), handouts.stream().map(Handout::records).toList());
         assertSame(error, handouts.get(1).failure());
-        assertEquals(List.of(new Handout.Range(1, 2, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
+        assertEquals(List.of(new Handout.Range(1, 2, Handout.RELEASE)), handouts.get(1).takeAcks().ranges());
     }
 
     @Test
@@ -82,14 +82,14 @@ class UnpackingTest {
             row = row.withRecords(builder.build(Head.DEFAULT));
         }
         DeliveryShape<Long> shape = (_, _, at, _) -> at.offset();
-        Handout<Long> handout = Unpacking.of(PARTITION, 1, row, shape, true).getFirst();
+        Handout<Long> handout = ShareFetchDecoder.of(PARTITION, 1, row, shape, true).getFirst();
 
         handout.decideRest(Handout.ACCEPT);
-        Handout.Verdicts<Long> verdicts = handout.takeVerdicts();
+        Handout.Acks<Long> acks = handout.takeAcks();
 
         assertEquals(List.of(new Handout.Range(0, 0, Handout.ACCEPT), new Handout.Range(1, 2, Handout.GAP)),
-                verdicts.ranges());
-        assertEquals(Set.of(0L, 1L, 2L), verdicts.offsets());
-        assertEquals(1, verdicts.recordCount());
+                acks.ranges());
+        assertEquals(Set.of(0L, 1L, 2L), acks.offsets());
+        assertEquals(1, acks.recordCount());
     }
 }

@@ -16,13 +16,13 @@ import moldau.client.common.Cluster;
 import moldau.client.config.PluginCalls;
 
 /// Adapts a program's [ConsumerPartitionAssignor] to the engine's [Assignor].
-final class Programs implements Assignor {
+final class AssignorAdapter implements Assignor {
     private final ConsumerPartitionAssignor assignor;
     private final Supplier<ConsumerGroupMetadata> member;
     private final Function<Collection<String>, Cluster> clusters;
 
     /// @param clusters fetches the metadata of the given topics, and may block
-    private Programs(ConsumerPartitionAssignor assignor, Supplier<ConsumerGroupMetadata> member,
+    private AssignorAdapter(ConsumerPartitionAssignor assignor, Supplier<ConsumerGroupMetadata> member,
             Function<Collection<String>, Cluster> clusters) {
         this.assignor = assignor;
         this.member = member;
@@ -35,7 +35,7 @@ final class Programs implements Assignor {
         for (ConsumerPartitionAssignor each : assignors) {
             // A subclass of a built-in assignor may override any method, so it needs the adapter too.
             boolean isOurs = each.getClass().getSuperclass() == BuiltIn.class;
-            all.add(isOurs ? ((BuiltIn) each).assignor() : new Programs(each, member, clusters));
+            all.add(isOurs ? ((BuiltIn) each).assignor() : new AssignorAdapter(each, member, clusters));
         }
         return all;
     }

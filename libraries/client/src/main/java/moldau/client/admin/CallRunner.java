@@ -28,7 +28,7 @@ import moldau.wire.Errors;
 
 /// Runs the calls of one [Admin]. Each call blocks on a thread of its own and is retried until its timeout. The
 /// engine's exceptions are converted to those of Kafka's API.
-final class Questions {
+final class CallRunner {
     /// The errors after which a call is retried, because a leader, coordinator or controller has moved or is not ready.
     private static final Set<Short> PASSING = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_COORDINATOR,
             Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_LEADER_OR_FOLLOWER,
@@ -47,12 +47,12 @@ final class Questions {
     private final Map<Thread, OpenCall> underWay = new ConcurrentHashMap<>();
     private boolean closing;
 
-    Questions(Links links, int retries) {
+    CallRunner(Links links, int retries) {
         this(links, retries, CallThreads.RUNNING_MAX);
     }
 
     /// @param threadsMax how many keys of one call are worked on at once
-    Questions(Links links, int retries, int threadsMax) {
+    CallRunner(Links links, int retries, int threadsMax) {
         this.threadsMax = threadsMax;
         this.links = links;
         this.defaultTimeoutMs = (int) links.timeoutMs();

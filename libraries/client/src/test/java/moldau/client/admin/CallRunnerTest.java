@@ -21,12 +21,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /// Calls with more keys than threads, as on Java 17 and 21. No test sends a request.
-class QuestionsTest {
+class CallRunnerTest {
     private static final int THREADS = 3;
     private static final List<Integer> KEYS = IntStream.range(0, 20).boxed().toList();
 
     private final Links links = new Links(List.of(new Endpoint("127.0.0.1", 9)), "test", 60_000);
-    private final Questions questions = new Questions(links, 0, THREADS);
+    private final CallRunner runner = new CallRunner(links, 0, THREADS);
     private final Set<Integer> begun = ConcurrentHashMap.newKeySet();
     private final Semaphore beginnings = new Semaphore(0);
     private final CompletableFuture<Void> gate = new CompletableFuture<>();
@@ -39,7 +39,7 @@ class QuestionsTest {
 
     /// Returns when all threads wait at the gate.
     private Map<Integer, KafkaFuture<Integer>> heldCall() throws InterruptedException {
-        Map<Integer, KafkaFuture<Integer>> answers = questions.one(new ListOffsetsOptions(), KEYS, key -> {
+        Map<Integer, KafkaFuture<Integer>> answers = runner.one(new ListOffsetsOptions(), KEYS, key -> {
             begun.add(key);
             beginnings.release();
             gate.join();
@@ -52,11 +52,11 @@ class QuestionsTest {
     @Test
     void keysTakeTurnsAndClosingWaitsForAllOfThem() throws Exception {
         var answers = heldCall();
-        assertEquals("another call", questions.later(new ListOffsetsOptions(), () -> "another call").get());
+        assertEquals("another call", runner.later(new ListOffsetsOptions(), () -> "another call").get());
         assertEquals(Set.of(0, 1, 2), begun);
 
         gate.complete(null);
-        questions.close(Duration.ofMillis(Long.MAX_VALUE), () -> { });
+        runner.close(Duration.ofMillis(Long.MAX_VALUE), () -> { });
 
         for (int key : KEYS) assertEquals(-key, answers.get(key).getNow(null));
     }
@@ -77,13 +77,13 @@ class QuestionsTest {
     void closingFailsTheKeysThatWaitForTheirTurn() throws Exception {
         var answers = heldCall();
 
-        questions.close(Duration.ZERO, () -> { });
+        runner.close(Duration.ZERO, () -> { });
 
         for (var each : answers.values()) {
             assertInstanceOf(TimeoutException.class, assertThrows(ExecutionException.class, each::get).getCause());
         }
         gate.complete(null);
-        questions.close(Duration.ofMinutes(1), () -> { });
+        runner.close(Duration.ofMinutes(1), () -> { });
         assertEquals(Set.of(0, 1, 2), begun);
     }
 }

@@ -8,7 +8,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.errors.Translation;
 
 /// Rejects concurrent use of a consumer and use after close, and converts the engine's exceptions to Kafka's.
-final class SoleUser {
+final class SingleThreadGuard {
     private final AtomicReference<Thread> user = new AtomicReference<>();
     private int uses;
     private volatile boolean closed;

@@ -20,7 +20,7 @@ import moldau.wire.message.ShareFetchResponse.Acquired;
 /// acquired are skipped, and acquired offsets without a record become gaps. Unreadable records get a separate handout,
 /// in offset order. This class throws nothing: that would end a poll that holds records of other partitions, and the
 /// next poll would accept those unseen.
-final class Unpacking<R> {
+final class ShareFetchDecoder<R> {
     private final TopicIdPartition partition;
     private final int broker;
     private final DeliveryShape<R> shape;
@@ -31,7 +31,7 @@ final class Unpacking<R> {
     /// The offset before which all acquired offsets have been added to a [Handout].
     private long next;
 
-    private Unpacking(
+    private ShareFetchDecoder(
             TopicIdPartition partition, int broker, List<Acquired> acquired, DeliveryShape<R> shape,
                     boolean checksCrcs) {
         this.partition = partition;
@@ -46,10 +46,10 @@ final class Unpacking<R> {
     static <R> List<Handout<R>> of(
             TopicIdPartition partition, int broker, ShareFetchResponse.Partition fetched, DeliveryShape<R> shape,
             boolean checksCrcs) {
-        var unpacking = new Unpacking<>(partition, broker, fetched.acquiredRecords(), shape, checksCrcs);
-        unpacking.unpack(fetched.records());
-        unpacking.close();
-        return unpacking.handouts;
+        var decoder = new ShareFetchDecoder<>(partition, broker, fetched.acquiredRecords(), shape, checksCrcs);
+        decoder.unpack(fetched.records());
+        decoder.close();
+        return decoder.handouts;
     }
 
     private void unpack(ByteBuffer bytes) {

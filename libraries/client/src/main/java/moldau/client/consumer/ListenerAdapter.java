@@ -6,8 +6,8 @@ import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
 
 /// Adapts a program's rebalance listener to the engine's. Its exceptions leave the poll as a [KafkaException].
-record TypedListener(ConsumerRebalanceListener listener) implements RebalanceListener {
-    TypedListener {
+record ListenerAdapter(ConsumerRebalanceListener listener) implements RebalanceListener {
+    ListenerAdapter {
         needed(listener);
     }
 
