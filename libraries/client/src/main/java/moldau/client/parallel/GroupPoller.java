@@ -24,19 +24,20 @@ import org.slf4j.LoggerFactory;
 /// however long handlers take, so the member stays in its group.
 final class GroupPoller implements Runnable, ConsumerRebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(GroupPoller.class);
-    /// While records are held, retries come due and room comes free, and neither ends a poll.
+    /// The poll timeout while records are held. It is short, because neither an expired retry delay nor freed buffer
+    /// space ends a poll.
     private static final Duration BUSY_POLL = Duration.ofMillis(10);
     private static final Duration IDLE_POLL = Duration.ofMillis(100);
-    /// For what the coordinator is asked while everything else waits.
+    /// The timeout of blocking calls to the coordinator, during which nothing is polled.
     private static final Duration COORDINATOR_TIMEOUT = Duration.ofSeconds(10);
 
     private final Consumer<byte[], byte[]> consumer;
     private final HandlerThreads handlers;
     private final Duration commitInterval;
     private final Duration drainTimeout;
-    /// Assigned, and paused until it is known what earlier owners have done.
+    /// The newly assigned partitions, which stay paused until their committed offsets have been fetched.
     private final Set<TopicPartition> unknown = new HashSet<>();
-    /// What the group has, or is about to get.
+    /// The offsets of the latest commits, including one in flight, so that unchanged offsets are not committed again.
     private final Map<TopicPartition, OffsetAndMetadata> sent = new HashMap<>();
     private boolean isCommitting;
     private long commitAtMs = HandlerThreads.nowMs();
@@ -52,7 +53,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
 
     @Override
     public void run() {
-        // Made beforehand, because there may be no memory for them when they are needed.
+        // These are allocated in advance, so that the shutdown also works after an OutOfMemoryError.
         Runnable handOver = () -> onPartitionsRevoked(handlers.ask(WorkSchedule::assignment));
         Runnable close = consumer::close;
         orFail(this::pollUntilStopped);
@@ -117,7 +118,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
             try {
                 pass(each, List.of(), consumer.position(each, Duration.ZERO));
             } catch (RetriableException _) {
-                // It is being looked for, and is asked for again after the next poll.
+                // The position is not known yet, and is read again after the next poll.
             }
         }
     }
@@ -152,7 +153,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
                 || failure instanceof CommitFailedException;
     }
 
-    /// @return whether there was anything to shorten
+    /// Lowers the size limit of commit metadata, and returns false if the rejected commit had no metadata.
     private boolean shorten(Map<TopicPartition, OffsetAndMetadata> refused) {
         int chars = refused.values().stream().mapToInt(each -> each.metadata().length()).max().orElse(0);
         int limit = handlers.ask(schedule -> schedule.metadataRefused(chars));

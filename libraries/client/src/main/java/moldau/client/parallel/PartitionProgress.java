@@ -8,27 +8,27 @@ import java.util.TreeSet;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// What is done of one partition while it is assigned. Records are admitted to work in the order of their offsets,
-/// and only as long as a commit can tell exactly which of them are done.
+/// Tracks which records of an assigned partition are finished. Records are admitted for processing in offset order, and
+/// only while the unfinished offsets still fit into a commit's metadata.
 final class PartitionProgress {
     final TopicPartition partition;
-    /// Below [#end] and not done: admitted, or left by the last owner and still to be polled.
+    /// The unfinished offsets below [#end]: those admitted here, and those left by the previous owner.
     private final NavigableSet<Long> unfinished;
     /// Polled, and not admitted yet.
     private final ArrayDeque<HeldRecord> queued = new ArrayDeque<>();
-    /// Nothing from here on has been admitted.
+    /// The offset after the last admitted record.
     private long end;
-    /// Where polls go on; -1 until that is known of a partition that has no commit.
+    /// The next offset to poll, or -1 while it is unknown for a partition without a commit.
     private long position;
     /// The leader epoch of the batch before [#position], if it is known.
     private Optional<Integer> positionEpoch;
     /// The leader epochs of the records from the first unfinished one to [#end], as in [UnfinishedOffsets].
     private final NavigableMap<Long, Integer> epochs;
-    /// The commit that it began with; null if there was none, and once a record has been polled.
+    /// The committed offset at the time of assignment. It is null if there was none, and once a record has been polled.
     private OffsetAndMetadata inherited;
     private int heldRecords;
     private long heldBytes;
-    /// Whether it is being given up, so that nothing of it starts any more.
+    /// Whether the partition is being revoked, so that no more of its records start.
     boolean isHalted;
 
     /// @param committed null if the group has committed nothing
@@ -84,12 +84,13 @@ final class PartitionProgress {
         epochs.tailMap(end).clear();
     }
 
-    /// Takes the leader epoch of a position that lies behind transaction markers, which no record tells.
+    /// Sets the leader epoch of the position, which no record provides when the position follows transaction markers.
     void learnEpoch(OffsetAndMetadata next) {
         if (next.offset() == position && next.leaderEpoch().isPresent()) positionEpoch = next.leaderEpoch();
     }
 
-    /// No record will come below this offset. What was left there has been compacted or deleted meanwhile.
+    /// Advances the position. Unfinished offsets that it skips are dropped, because their records were compacted or
+    /// deleted.
     void passTo(long offset) {
         if (offset <= position) return;
         unfinished.subSet(position, offset).clear();
@@ -126,9 +127,7 @@ final class PartitionProgress {
         heldBytes -= held.bytes;
     }
 
-    /// The commit that tells only of the offsets below `cut`.
-    ///
-    /// @return null if all of those are done
+    /// Returns a commit that covers only the offsets below `cut`, or null if all of those are finished.
     OffsetAndMetadata leftBelow(long cut, int charsMax) {
         var left = new TreeSet<>(unfinished.headSet(cut));
         if (!left.isEmpty()) return new UnfinishedOffsets(left, Math.min(end, cut), epochs).toCommit(charsMax);

@@ -31,7 +31,8 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long
     /// The checksum, the count, the span, and how many low bits of each gap are written as they are.
     private static final int HEADER_BYTES = Integer.BYTES + Integer.BYTES + Long.BYTES + 1;
     private static final int LOW_BITS_MAX = 62;
-    /// A bit that announces it, its offset and the epoch take 97 bits, which Base64 turns into at most this.
+    /// The metadata characters that one epoch takes at most: a marker bit, an offset and the epoch are 97 bits before
+    /// Base64.
     static final int EPOCH_CHARS = 18;
 
     UnfinishedOffsets(NavigableSet<Long> offsets, long end) {
@@ -44,7 +45,7 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long
                 offset, Optional.ofNullable(epochs.floorEntry(offset)).map(Map.Entry::getValue), metadata);
     }
 
-    /// Whether any `count` offsets within `span` can be told in metadata of so many characters.
+    /// Returns whether any `count` offsets within `span` can be encoded in `charsMax` characters of metadata.
     static boolean fits(int count, long span, int charsMax) {
         long bitsMax = ((charsMax - PREFIX.length()) * 3L / 4 - HEADER_BYTES) * Byte.SIZE;
         return bits(count, span, lowBits(count, span)) <= bitsMax;
@@ -60,8 +61,8 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long
         return best;
     }
 
-    /// If not all fits, which happens only after the limit was lowered, the highest offsets are told as not done. So
-    /// what is told as done of each key is still a beginning of its records.
+    /// Encodes the commit. If it does not fit, which happens only after the limit was lowered, the highest offsets
+    /// count as unfinished. The finished records of each key therefore remain a prefix of that key's records.
     OffsetAndMetadata toCommit(int charsMax) {
         if (offsets.isEmpty()) return commitAt(end, "");
         long first = offsets.first();
@@ -114,7 +115,8 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long
         return number;
     }
 
-    /// It covers the committed offset too: a tool that moves the offset and keeps the text must not make us skip.
+    /// The checksum includes the committed offset, so that no record is skipped if a tool moves the offset but keeps
+    /// the metadata.
     private static int checksum(long first, byte[] all) {
         var sum = new CRC32();
         sum.update(ByteBuffer.allocate(Long.BYTES).putLong(0, first));
@@ -122,7 +124,7 @@ record UnfinishedOffsets(NavigableSet<Long> offsets, long end, NavigableMap<Long
         return (int) sum.getValue();
     }
 
-    /// Metadata that is somebody else's, damaged, or of another offset tells of nothing that is done.
+    /// Decodes a commit. Metadata that is foreign, corrupt or written for another offset is ignored.
     static UnfinishedOffsets of(OffsetAndMetadata commit) {
         UnfinishedOffsets told = decode(commit.offset(), bytesOf(commit.metadata()));
         return told != null ? told : new UnfinishedOffsets(new TreeSet<>(), commit.offset());

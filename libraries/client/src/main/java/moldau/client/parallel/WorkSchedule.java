@@ -16,16 +16,18 @@ import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// Decides which record may start, which partitions are to be paused, and what may be committed. A machine: it has no
-/// threads, clock or I/O.
+/// Decides which record may start, which partitions to pause, and what may be committed. It has no threads, clock or
+/// I/O.
 ///
-/// Records that must keep their order stand in one line. Only the first of a line is ever ready, running, or waiting
-/// for its retry.
+/// Records that must keep their order share a queue, called a line. Only the first record of a line is ever ready,
+/// running, or waiting for its retry.
 final class WorkSchedule {
     /// The default of the brokers' `offset.metadata.max.bytes`.
     static final int METADATA_CHARS_MAX = 4096;
 
-    /// @param within what the records of the line share beside their partition
+    /// Identifies a queue of records that must keep their order.
+    ///
+    /// @param within their key, the offset of an unordered record, or null for the whole partition
     private record LineName(TopicPartition partition, Object within) {}
 
     private final WorkRules rules;
@@ -54,13 +56,14 @@ final class WorkSchedule {
         return Set.copyOf(partitions.keySet());
     }
 
-    /// Takes what a poll has brought of one partition.
+    /// Adds one partition's records from a poll.
     ///
-    /// @param next the offset at which polls go on, which may lie beyond markers of transactions; -1 if not known
-    /// @return where polls have to go back to, if the log was cut behind records that are not done
+    /// @param next the consumer's position, which may be past transaction markers; -1 if unknown
+    /// @return the offset to seek back to, if the log was truncated and earlier records are unfinished
     OptionalLong add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records, long next) {
         long from = records.isEmpty() ? next : records.getFirst().offset();
-        // The log was cut or made anew, so what is known of its offsets from there on is about other records.
+        // The log was truncated or recreated, so the progress from this offset on refers to records that no longer
+        // exist.
         if (from >= 0 && from < partitions.get(partition).position()) {
             OffsetAndMetadata left = partitions.get(partition).leftBelow(from, metadataCharsMax);
             assign(partition, left);
@@ -97,7 +100,8 @@ final class WorkSchedule {
         return new LineName(held.progress.partition, within);
     }
 
-    /// @return a record that runs from now on, until [#succeeded] or [#failed]; null if none may
+    /// Marks the next ready record as running and returns it, or returns null if none may start. The caller must report
+    /// [#succeeded] or [#failed].
     HeldRecord start(long nowMs) {
         while (!delayed.isEmpty() && delayed.peek().retryAtMs <= nowMs) ready.add(delayed.remove());
         if (running == rules.concurrency() || ready.isEmpty()) return null;
@@ -141,12 +145,12 @@ final class WorkSchedule {
         else ready.add(line.peek());
     }
 
-    /// Whether its partition has been ours ever since it was polled.
+    /// Returns whether the record's partition has stayed assigned since the record was polled.
     boolean counts(HeldRecord held) {
         return partitions.get(held.progress.partition) == held.progress;
     }
 
-    /// Starts nothing more of these. What is running still counts when it ends.
+    /// Starts no more records of these partitions. The results of running handlers are still recorded.
     void halt(Collection<TopicPartition> leaving) {
         boolean isNews = false;
         for (TopicPartition each : leaving) {
@@ -163,8 +167,8 @@ final class WorkSchedule {
         lines.values().removeIf(ArrayDeque::isEmpty);
     }
 
-    /// Forgets these. What is running counts for nothing, but stays first in its line until it ends: if the partition
-    /// comes back, no two records of a key run at once.
+    /// Forgets these partitions. A running record's result is ignored, but it blocks its queue until it ends, so that
+    /// no two records of a key run at once if the partition is assigned again.
     void drop(Collection<TopicPartition> gone) {
         halt(gone);
         gone.forEach(partitions::remove);
@@ -180,7 +184,8 @@ final class WorkSchedule {
         return commits;
     }
 
-    /// The broker has refused metadata of this length. It does not say what it takes, so half is tried.
+    /// Halves the metadata limit after the broker has rejected this length, because the error does not give the
+    /// broker's limit.
     ///
     /// @return the new limit
     int metadataRefused(int chars) {
@@ -188,8 +193,8 @@ final class WorkSchedule {
         return metadataCharsMax;
     }
 
-    /// The partitions of which no more is to be polled now. One half of the room is for whoever comes first, the other
-    /// is shared evenly, so that a partition that is stuck leaves room for the others.
+    /// Returns the partitions to pause. Half of the buffer is first come, first served, and the other half is shared
+    /// evenly, so that a stuck partition leaves room for the others.
     Set<TopicPartition> toPause() {
         long records = 0;
         long bytes = 0;
