@@ -102,6 +102,19 @@ class ManualTest {
     }
 
     @Test
+    void everyClassInTheMapFromKafkasCodeExists() {
+        String page = Page.of("docs/internals/architecture.md").text();
+        String map = page.substring(page.indexOf("## For those who know"), page.indexOf("## Glossary"));
+        List<String> names = Pattern.compile("`(([a-z]+\\.)+[A-Z]\\w+)`").matcher(map).results()
+                .map(each -> each.group(1)).toList();
+        assertFalse(names.isEmpty());
+
+        assertEquals(List.of(), names.stream()
+                .filter(each -> getClass().getResource("/moldau/" + each.replace('.', '/') + ".class") == null)
+                .toList());
+    }
+
+    @Test
     void theProgramsOfTheGuidesAreThoseInTheExamplesDirectory() throws IOException {
         for (var each : Map.of("PageViews", "streams", "ParallelOrders", "parallel-consumer",
                 "OrderProducer", "java-clients", "OrderConsumer", "java-clients").entrySet()) {
