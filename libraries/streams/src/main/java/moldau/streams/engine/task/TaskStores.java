@@ -319,8 +319,7 @@ final class TaskStores implements StoreContext {
     }
 
     private static byte[] stored(Restoring store, ConsumerRecord<byte[], byte[]> raw) {
-        Headers headers = store.layout == ValueLayout.HEADERS ? raw.headers() : null;
-        return store.layout.stored(raw.value(), raw.timestamp(), headers);
+        return store.layout.stored(raw.value(), raw.timestamp(), raw.headers());
     }
 
     /// The changelogs of this task's partition, and how far each store has them.

@@ -104,6 +104,7 @@ public final class Bench implements TaskOutput {
             Headers headers) {
         if (topic.endsWith("-changelog")) {
             logged.add(record(topic, logged.size(), key, value, timestampMs));
+            if (headers != null) headers.forEach(logged.getLast().headers()::add);
         } else {
             sent.add(topic + ":" + new String(value));
         }
