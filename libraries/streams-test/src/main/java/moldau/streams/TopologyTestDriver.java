@@ -29,7 +29,7 @@ import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.task.StreamTask;
-import moldau.streams.engine.task.Surroundings;
+import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
@@ -122,12 +122,12 @@ public class TopologyTestDriver implements Closeable {
         Cache cache = new Cache(streamsConfig.cacheBytes());
         metrics = InstanceMetrics.unreported(streamsConfig.originals());
         globals = started(new TaskId(-1, -1), global,
-                new Surroundings(streamsConfig, written, cache, directory, Map.of(), metrics));
-        task = started(new TaskId(0, 0), sub, new Surroundings(
+                new TaskEnvironment(streamsConfig, written, cache, directory, Map.of(), metrics));
+        task = started(new TaskId(0, 0), sub, new TaskEnvironment(
                 streamsConfig, written, cache, directory, globals.stateStores(), metrics));
     }
 
-    private StreamTask started(TaskId id, SubTopology part, Surroundings around) {
+    private StreamTask started(TaskId id, SubTopology part, TaskEnvironment around) {
         Set<TopicPartition> inputs = new LinkedHashSet<>();
         for (String topic : part.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
         StreamTask started = new StreamTask(id, part, inputs, around);

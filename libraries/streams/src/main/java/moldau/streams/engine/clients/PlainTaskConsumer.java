@@ -18,7 +18,7 @@ import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.wire.Errors;
 
-/// A plain consumer, on the loop of the instance.
+/// A [TaskConsumer] backed by a `moldau.client` consumer that runs on the instance's event loop.
 record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMetrics counters, GroupMember member)
         implements TaskConsumer {
     @Override

@@ -23,9 +23,9 @@ import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.consumer.OffsetAndTimestamp;
 import moldau.client.engine.TracingAgent;
 
-/// A consumer with Kafka's interface, as a program's supplier made it.
+/// A [TaskConsumer] backed by a Kafka `Consumer` from the application's `KafkaClientSupplier`.
 ///
-/// @param assignor where the [SuppliedAssignor] in its settings finds ours
+/// @param assignor the holder through which the consumer's [SuppliedAssignor] reaches the thread's assignor
 /// @param polledUpTo the positions that polls have reported, because no other call tells their leader epochs
 record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<Assignor> assignor,
         Map<TopicPartition, OffsetAndMetadata> polledUpTo) implements TaskConsumer {
@@ -64,7 +64,7 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
 
     @Override
     public boolean isSettled() {
-        // It does not tell; it refuses the commit instead.
+        // Kafka's Consumer interface does not reveal a rebalance in progress. The commit fails instead.
         return true;
     }
 
@@ -179,7 +179,8 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
 
     @Override
     public void wakeup() {
-        // Its own wakeup could hit the last commit instead. A poll ends by itself within poll.ms.
+        // Consumer.wakeup() is not called, because it could abort the final commit instead of a poll. A poll returns
+        // within poll.ms anyway.
     }
 
     @Override

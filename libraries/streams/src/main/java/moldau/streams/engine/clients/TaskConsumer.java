@@ -15,12 +15,12 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// What a thread asks of a consumer. The methods mean what those of [moldau.client.Consumer] do.
+/// The consumer operations that a stream thread needs. They behave like those of [moldau.client.Consumer].
 public interface TaskConsumer extends AutoCloseable {
-    /// What an application reads.
+    /// The input topics of an application.
     ///
-    /// @param topics those that it reads now
-    /// @param pattern matches all that it may ever read; null if it names them all
+    /// @param topics supplies the current input topics
+    /// @param pattern matches every topic that the application may ever read; null if no source uses a pattern
     record Inputs(Supplier<Collection<String>> topics, Pattern pattern) {}
 
     void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor);
@@ -30,8 +30,8 @@ public interface TaskConsumer extends AutoCloseable {
     /// False while it is known that the group is rebalancing.
     boolean isSettled();
 
-    /// False while it is known that the group would refuse a commit. It takes commits in the first part of a
-    /// rebalance, while it waits for its members to join.
+    /// Returns false while the coordinator is known to reject commits. It still accepts them in the first phase of a
+    /// rebalance, while it waits for members to join.
     boolean mayCommit();
 
     ConsumerGroupMetadata membership();
@@ -58,7 +58,7 @@ public interface TaskConsumer extends AutoCloseable {
 
     long position(TopicPartition partition);
 
-    /// -1 if it is not known.
+    /// Returns the partition's lag, or -1 if it is not known.
     long lag(TopicPartition partition);
 
     Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions);
@@ -69,19 +69,19 @@ public interface TaskConsumer extends AutoCloseable {
 
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets);
 
-    /// Neither waits nor tells whether it worked.
+    /// Commits offsets without waiting, and ignores the result.
     void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets);
 
-    /// Makes a [#poll] that waits return. Callable from any thread.
+    /// Wakes up a blocked [#poll]. Callable from any thread.
     void wakeup();
 
-    /// What the client counts. Callable from any thread.
+    /// Returns the consumer's metrics. Callable from any thread.
     Map<MetricName, ? extends Metric> metrics();
 
     /// Closes, and leaves the group.
     @Override
     void close();
 
-    /// Closes, and lets the group wait for this member to come back.
+    /// Closes without leaving the group, so that the coordinator waits for this member to return.
     void closeInGroup();
 }

@@ -114,7 +114,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         size += size(slot, update) - (before == null ? 0 : size(slot, before));
         rawBytes += rawBytes(update) - (before == null ? 0 : rawBytes(before));
         meters.buffered(updates.size(), size);
-        settle();
+        reportSize();
     }
 
     private static long rawBytes(BufferedUpdate update) {
@@ -123,7 +123,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         return (key == null ? 0L : key.length) + (value == null ? 0 : value.length);
     }
 
-    private void settle() {
+    private void reportSize() {
         long now = size + rawBytes + (long) updates.size() * UPDATE_BYTES + (long) changed.size() * CHANGED_BYTES;
         context.cache().addSuppressed(now - heapBytes);
         heapBytes = now;
@@ -161,7 +161,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         slots.remove(slot.key);
         assert slots.size() == updates.size() && size >= 0 : name + " has lost count of what it holds";
         meters.buffered(updates.size(), size);
-        settle();
+        reportSize();
     }
 
     /// Returns the time of the oldest update, or `Long.MAX_VALUE` if the buffer is empty.
@@ -203,7 +203,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
             }
         }
         changed.clear();
-        settle();
+        reportSize();
         return true;
     }
 
@@ -235,7 +235,7 @@ final class SuppressBuffer<K, V> implements ManagedStore, RestoresRecords {
         changed.clear();
         size = 0;
         rawBytes = 0;
-        if (heapBytes > 0) settle();
+        if (heapBytes > 0) reportSize();
     }
 
     @Override

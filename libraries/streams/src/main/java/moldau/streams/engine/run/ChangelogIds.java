@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import moldau.client.Admin;
 import moldau.wire.Uuid;
 
-/// Which topics the stores of a task are of, as lines `<topic> <id>` in `<task>/moldau-changelogs`. A changelog that is
-/// deleted and made anew has the same name and soon the same offsets, but another id.
+/// Records the topic ids of a task's changelogs, as lines `<topic> <id>` in `<task>/moldau-changelogs`. A changelog
+/// that is deleted and recreated has the same name and soon the same offsets, so only its id reveals the change.
 final class ChangelogIds {
     private static final String FILE = "moldau-changelogs";
 
     private ChangelogIds() {}
 
-    /// By topic. Without those that are not there, and those of brokers that know no ids.
+    /// Fetches the current topic ids by name. Omits topics that do not exist, or for which the broker reports no id.
     static Map<String, String> now(Admin admin, Collection<String> topics) {
         Map<String, String> ids = new TreeMap<>();
         for (String each : topics) {
@@ -24,18 +24,19 @@ final class ChangelogIds {
         return ids;
     }
 
-    /// Empty if nothing is noted, as by Kafka Streams.
+    /// Reads the saved topic ids. Returns an empty map if there is no file, as in a directory from Kafka Streams.
     static Map<String, String> noted(Path task) {
         return new NoteFile(task.resolve(FILE)).read();
     }
 
-    /// Whether the task's state is known to be of other topics than these.
+    /// Whether a saved topic id differs from the given one, which means that the changelog was recreated.
     static boolean differ(Path task, Map<String, String> ids) {
         return noted(task).entrySet().stream()
                 .anyMatch(each -> !ids.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
     }
 
-    /// The ids of other topics stay noted, because their stores come back when a deployment is rolled back.
+    /// Saves the current ids. Those of other topics are kept, because their stores return if a deployment is rolled
+    /// back.
     static void note(Path task, Map<String, String> current) {
         new NoteFile(task.resolve(FILE)).update(current);
     }

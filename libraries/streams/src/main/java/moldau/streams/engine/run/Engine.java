@@ -85,7 +85,7 @@ public final class Engine {
     private final Set<String> formerMembers = new TreeSet<>();
     /// Held while the instance's state is derived from its threads' states, so that an older result cannot win.
     private final Object following = new Object();
-    private final AtomicBoolean haveCopiesCaughtUp = new AtomicBoolean();
+    private final AtomicBoolean haveStandbysCaughtUp = new AtomicBoolean();
     private final AtomicBoolean isFinishing = new AtomicBoolean();
     private final Watch watch = new Watch();
     private final HelperThreads helpers = new HelperThreads();
@@ -185,7 +185,7 @@ public final class Engine {
     public void start() {
         open();
         if (!lifecycle.go(State.REBALANCING)) return;
-        Refusals.prepare();
+        ClientErrors.prepare();
         Runnable failing = asOwn(() -> fail(helpers.failure()));
         helpers.watch(clientId + "-FailureThread", _ -> HelperThreads.whenMemoryAllows(failing));
         try {
@@ -243,7 +243,7 @@ public final class Engine {
     /// Shuts the instance down after a failure that replacing a thread cannot fix, whatever the handler returns.
     private void fail(Throwable why) {
         synchronized (reporting) {
-            if (!hasReported) ask(clientId, Refusals.forProgram(why));
+            if (!hasReported) ask(clientId, ClientErrors.forProgram(why));
             hasReported = true;
         }
         watch.shutDown();
@@ -312,7 +312,7 @@ public final class Engine {
     }
 
     /// Handles the callbacks from the stream threads.
-    private final class Watch implements ThreadWatch {
+    private final class Watch implements ThreadListener {
         @Override
         public void changed(TaskLoop thread, ThreadState state) {
             boolean isEnding = state == ThreadState.PENDING_SHUTDOWN;
@@ -348,12 +348,12 @@ public final class Engine {
 
         @Override
         public void standbysCaughtUp() {
-            haveCopiesCaughtUp.set(true);
+            haveStandbysCaughtUp.set(true);
         }
 
         @Override
-        public boolean haveCopiesCaughtUp() {
-            return haveCopiesCaughtUp.getAndSet(false);
+        public boolean haveStandbysCaughtUp() {
+            return haveStandbysCaughtUp.getAndSet(false);
         }
 
         @Override

@@ -25,7 +25,7 @@ import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
-import moldau.streams.engine.task.Surroundings;
+import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.engine.task.TaskOutput;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
@@ -37,16 +37,16 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The stores that every instance has in full, and the thread that fills them: first up to the end of
-/// their topics, before any task begins, then for as long as the instance lives.
+/// The global stores and their thread. It restores them to the end of their topics before any task starts, and then
+/// keeps them up to date.
 final class GlobalStores implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(GlobalStores.class);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /// How often stores of the program's own note how far they are, which a restart goes on from.
+    /// How often custom stores checkpoint their offsets, from which a restart resumes.
     private static final long CHECKPOINT_MS = 10_000;
-    /// Kafka Streams notes in a global store the next offset to read, and we note the last one applied. So we note ours
-    /// once more under the topic's name with this prefix, which no topic can have.
+    /// In a global store, Kafka Streams saves the next offset to read, whereas we save the last applied offset. To mark
+    /// ours, we save it a second time under the topic's name with this prefix, which is illegal in real topic names.
     private static final String OURS = "moldau:";
 
     private final Application application;
@@ -67,17 +67,17 @@ final class GlobalStores implements Runnable {
     private ChangelogEpochs epochs;
     /// Whether the stores have records that their topics have lost.
     private boolean areAheadOfLogs;
-    /// For how long their directory had not been used; 0 once they have been checked.
+    /// How long the stores' directory had been unused at startup; 0 once that age has been checked.
     private long unusedMs;
 
-    /// @param failed is told what ended the thread, once the stores have been filled
+    /// @param failed called if the thread fails after the initial restoration
     GlobalStores(Application application, TopologyPlan plan, Consumer<Throwable> failed) {
         this.application = application;
         this.plan = plan;
         this.failed = failed;
     }
 
-    /// Starts the thread, and waits until the stores have what their topics have now, or the instance ends.
+    /// Starts the global thread, and waits until the stores reach the current end offsets or the instance shuts down.
     ///
     /// @throws StreamsException if they cannot be filled
     void fill(String threadName) {
@@ -94,12 +94,12 @@ final class GlobalStores implements Runnable {
         }
     }
 
-    /// By name; none until they are filled.
+    /// Returns the global stores by name. The map is empty until they are restored.
     Map<String, StateStore> stores() {
         return stores;
     }
 
-    /// What its consumer counts.
+    /// Returns the metrics of the global consumer.
     Map<MetricName, ? extends Metric> clientMetrics() {
         return consumer == null ? Map.of() : consumer.metrics();
     }
@@ -126,11 +126,11 @@ final class GlobalStores implements Runnable {
         }
     }
 
-    /// @param failure null if the thread ends in order
+    /// @param failure null if the thread ended normally
     private void report(Throwable failure) {
-        boolean isCancelled = isEnding && !filled.isDone() && Refusals.isCausedBy(failure, TimeoutException.class);
+        boolean isCancelled = isEnding && !filled.isDone() && ClientErrors.isCausedBy(failure, TimeoutException.class);
         if (failure == null || isCancelled) filled.complete(null);
-        else if (filled.isDone()) failed.accept(Refusals.forProgram(failure));
+        else if (filled.isDone()) failed.accept(ClientErrors.forProgram(failure));
         else HelperThreads.whenMemoryAllows(() -> filled.completeExceptionally(failure));
     }
 
@@ -152,7 +152,7 @@ final class GlobalStores implements Runnable {
         }
     }
 
-    /// Opens the stores, and begins without those that are corrupt.
+    /// Opens the stores. A corrupt store is deleted and reopened empty.
     private void open() {
         Rebuilds rebuilds = new Rebuilds();
         while (true) {
@@ -169,7 +169,7 @@ final class GlobalStores implements Runnable {
 
     private void openOnce() {
         task = new StreamTask(new TaskId(TopologyPlan.GLOBALS, TopologyPlan.GLOBALS), plan.globals(), inputs.keySet(),
-                new Surroundings(application.config(), NoOutput.OUTPUT, new Cache(0),
+                new TaskEnvironment(application.config(), NoOutput.OUTPUT, new Cache(0),
                         application.directory().path().toFile(), Map.of(), application.metrics()));
         task.open();
         applied.clear();
@@ -177,7 +177,8 @@ final class GlobalStores implements Runnable {
             StateStore store = task.stateStores().get(name);
             Long noted = store.managesOffsets() ? store.committedOffset(input) : null;
             if (noted == null) return;
-            // In doubt one record is applied twice, rather than skipped.
+            // If the offset may be the next one to read, treat it so: applying a record twice is safer than skipping
+            // it.
             boolean isLast = !task.files().containsKey(name) || noted.equals(store.committedOffset(ours(input)));
             if (isLast || noted > 0) applied.put(input, isLast ? noted : noted - 1);
         });
@@ -187,7 +188,7 @@ final class GlobalStores implements Runnable {
         return new TopicPartition(OURS + input.topic(), input.partition());
     }
 
-    /// @return null if reading on makes the stores right
+    /// Returns why the stores must be rebuilt, or null if they can resume from their offsets.
     private String objection(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
             Map<String, String> ids, Map<TopicPartition, Integer> currentEpochs) {
         if (ChangelogIds.differ(application.directory().global(), ids)) return "a topic was deleted and created again";
@@ -206,7 +207,7 @@ final class GlobalStores implements Runnable {
         return null;
     }
 
-    /// Reads from where the stores are to where their topics end now.
+    /// Restores the stores from their saved offsets to the current end offsets.
     private void restore(TaskConsumer reader) {
         Path directory = application.directory().global();
         long nowMs = application.world().clock().wallMs();
@@ -257,7 +258,8 @@ final class GlobalStores implements Runnable {
         if (counts.isEmpty()) age.caughtUp();
     }
 
-    /// A topic that was cut since its `end` was looked up may never reach it again.
+    /// Whether restoration has reached the end. A topic that was truncated since `end` was fetched may never reach that
+    /// offset, so its current end offset counts too.
     private static boolean hasReached(TaskConsumer reader, TopicPartition input, long end) {
         long position = reader.position(input);
         return position >= end || reader.lag(input) == 0 && position >= reader.endOffsets(List.of(input)).get(input);
@@ -284,7 +286,7 @@ final class GlobalStores implements Runnable {
         long nowMs = application.hooks().wallMs().getAsLong();
         for (PolledRecords each : came) {
             if (each.records().getFirst().offset() <= applied.getOrDefault(each.partition(), -1L)) {
-                // Tasks are reading them, so they cannot be emptied now.
+                // Tasks are reading the stores, so they cannot be wiped until the instance closes.
                 LOG.warn("{} has lost records that the global store {} contains. The global stores will be rebuilt"
                         + " when the instance is closed and started again", each.partition(),
                         inputs.get(each.partition()));
@@ -299,8 +301,8 @@ final class GlobalStores implements Runnable {
         return came;
     }
 
-    /// As in Kafka Streams, a table is restored from the bytes: its topic may begin with records in a former format,
-    /// which later ones have replaced.
+    /// Applies polled records. As in Kafka Streams, a global table is restored without deserializing, because its topic
+    /// may begin with records in an old format that later records have overwritten.
     private void apply(PolledRecords came, long nowMs) {
         String store = inputs.get(came.partition());
         if (!filled.isDone() && tables.contains(store)) {
@@ -354,7 +356,7 @@ final class GlobalStores implements Runnable {
         }
     }
 
-    /// Processors of global stores fill them and do nothing else.
+    /// An output that rejects all writes, because the processors of global stores must not produce records.
     private enum NoOutput implements TaskOutput {
         OUTPUT;
 

@@ -7,17 +7,18 @@ import moldau.streams.engine.task.Pace;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 
-/// A task that a thread has, and what it does with it.
+/// A task that a stream thread owns, with its lifecycle stage and scheduling state.
 final class HeldTask {
-    /// A turn ends after so many records, or about this time: then others are served, and the wall clock is read.
+    /// A task processes at most this many records, or for about this long, before the thread switches to the next task
+    /// and reads the wall clock again.
     private static final int TURN_RECORDS_MAX = 1_000;
     private static final long TURN_NANOS = 10_000_000;
 
     enum Stage {
-        /// It is to run, once its stores are as its changelogs say.
+        /// An active task whose stores are being restored from their changelogs.
         RESTORING,
         RUNNING,
-        /// Its stores follow their changelogs, for the day on which it is to run.
+        /// A standby task, whose stores follow their changelogs so that it can take over quickly.
         STANDBY
     }
 
@@ -27,21 +28,21 @@ final class HeldTask {
     final ChangelogEpochs epochs;
     TaskProgress progress;
     Stage stage;
-    /// Whether its changelogs are being read for this stage, and its inputs are where the group has got to.
+    /// Whether changelog reading has begun for this stage, and an active task's inputs are at the committed offsets.
     boolean isPrepared;
-    /// Whether its stores have records that their changelogs have lost. It never runs with them.
+    /// Whether the stores contain records that their changelogs have lost. The task never runs with such stores.
     boolean isAheadOfLog;
-    /// Inputs that the consumer holds back, since enough of their records are here.
+    /// The input partitions that are paused because enough of their records are buffered.
     final Set<TopicPartition> full = new HashSet<>();
-    /// How many records it processes in its next turn.
+    /// How many records the task may process in its next time slice.
     int turnRecords = 1;
-    /// Whether its last turn ended before its records did.
+    /// Whether the task's last time slice ended while it may have had more records to process.
     boolean isBusy;
-    /// Records processed when its stores were written down last.
-    long countThen;
-    /// Whether the group was told how far its stores are.
-    boolean hasToldFilling;
-    /// At which its stores are filled in this stage.
+    /// The task's count of processed records at its last checkpoint.
+    long lastCount;
+    /// Whether the task's restore progress has been published in the metadata of an offset commit.
+    boolean hasPublishedProgress;
+    /// Measures the restore rate in the current stage.
     Pace pace = new Pace();
 
     HeldTask(TaskId id, StreamTask task, Stage stage, StoreAge age, ChangelogEpochs epochs) {
@@ -53,13 +54,13 @@ final class HeldTask {
         this.stage = stage;
     }
 
-    /// As [StreamTask#replaceInputs].
+    /// Replaces the task's input partitions, and resets its progress metadata.
     void replaceInputs(Set<TopicPartition> inputs) {
         task.replaceInputs(inputs);
         progress = new TaskProgress(id, inputs);
     }
 
-    /// Learns how many records fit into a turn, so that the clock is not read for each.
+    /// Adapts the number of records per time slice to the measured time, so that the clock is not read for each record.
     void tookTurn(int records, long nanos) {
         isBusy = records == turnRecords;
         if (nanos > TURN_NANOS) turnRecords = Math.max(1, (int) (records * TURN_NANOS / nanos));

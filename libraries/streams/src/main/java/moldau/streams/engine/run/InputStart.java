@@ -18,8 +18,8 @@ import moldau.streams.errors.StreamsException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts the consumer where a task is to read: at the group's committed offset, or else where the reset policy of its
-/// source says. A task that opens always seeks, because the consumer may have read on for a task that was dropped.
+/// Seeks the consumer to where a task starts reading: the committed offset, or else the position given by its source's
+/// reset policy. An opening task always seeks, because the consumer may have advanced for a task that was dropped.
 final class InputStart {
     private static final Logger LOG = LoggerFactory.getLogger(InputStart.class);
 
@@ -31,11 +31,11 @@ final class InputStart {
         this.consumer = consumer;
     }
 
-    /// @return what the group has committed of the inputs
+    /// @return the committed offsets of those inputs that have one
     Map<TopicPartition, OffsetAndMetadata> seek(
             TopologyPlan plan, Set<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
         Map<TopicPartition, OffsetAndMetadata> resumed = new HashMap<>();
-        // Records that came before the task runs would be dropped, and the consumer would read on behind them.
+        // Pause the inputs, because records polled before the task runs would be dropped and never fetched again.
         consumer.pause(inputs);
         for (TopicPartition input : inputs) {
             Groups.Committed at = committed.get(input);
@@ -47,14 +47,14 @@ final class InputStart {
             }
             AutoOffsetReset policy = policy(plan, input);
             reset(input, policy, new NoOffsetForPartitionException(input));
-            // The end is looked up now, so that what is written while the stores are filled is not skipped.
+            // Resolve the position now, so that records produced during restoration are not skipped.
             if (!policy.equals(AutoOffsetReset.earliest())) consumer.position(input);
         }
         return resumed;
     }
 
-    /// Moves the inputs whose positions are not in their logs. The consumer leaves that to us if the sources do not
-    /// all have the same policy.
+    /// Resets the inputs whose offsets are invalid. The consumer cannot do that itself if the sources have different
+    /// reset policies.
     ///
     /// @throws StreamsException if the policy of one of them is none
     void recover(TopologyPlan plan, InvalidOffsetException invalid) {

@@ -95,7 +95,7 @@ final class InstanceOverview {
                 .value("application-id", "The setting application.id.", () -> applicationId)
                 .value("topology-description", "What Topology.describe() says.", () -> description)
                 .value("state", "The state of the instance.", () -> state.get().name())
-                .value("client-state", "The state of the thread, as a number.", () -> state.get().ordinal())
+                .value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal())
                 .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id)
                 .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
                 .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);

@@ -40,36 +40,36 @@ import moldau.streams.processor.api.RecordMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends the records of one thread's tasks. What failed is asked of the program's handler; if that
-/// does not let it pass, the next call of the thread throws.
+/// Sends the output records of one thread's tasks. A failed send goes to the `ProductionExceptionHandler`. Unless that
+/// chooses to continue, the thread's next [#check] or [#flush] throws.
 final class RecordSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordSender.class);
-    /// How many routes a task remembers. A power of two.
+    /// The size of each task's cache of [Route]s. It must be a power of two.
     private static final int ROUTES_MAX = 64;
 
     private final TaskProducer producer;
     private final ProductionExceptionHandler handler;
-    /// Offsets of the last records by partition, for topics whose offsets are wanted.
+    /// The last acknowledged offset of each changelog partition.
     private final Map<TopicPartition, Long> lastOffsets = new HashMap<>();
     private final ChangelogWrites writes = new ChangelogWrites();
     /// Whether a record since the last flush has failed, or was acknowledged without its offset.
     private volatile boolean lacksOffsets;
     private final boolean isTransactional;
-    /// Whether something was sent since [#sendNow]. Of the thread alone.
+    /// Whether a record was sent since the last [#sendNow]. Only the stream thread uses this field.
     private boolean isHolding;
     private long sentCount;
     private volatile KafkaException failure;
-    /// The first record of the open transaction that a handler has let go; null if there is none.
+    /// The first failed record of the open transaction that the handler chose to skip; null if there is none.
     private volatile Gap gap;
     private final List<TaskId> dropped = new ArrayList<>();
-    /// Dead letters that wait for the thread. The producer's network thread must not send them, since a send may wait
-    /// for that thread.
+    /// Dead-letter records that the stream thread has yet to send. The producer's network thread must not send them,
+    /// because a send can block on that thread.
     private final Queue<DeadLetter> letters = new ConcurrentLinkedQueue<>();
-    /// What is given up is refused, too; that is no news.
-    private boolean isGivingUp;
+    /// True while the transaction is being aborted. Its pending sends then fail, and those failures are ignored.
+    private boolean isAborting;
     private final Set<TaskId> corrupted = new HashSet<>();
 
-    /// @param isTransactional whether all is to be read once it is committed, and not before
+    /// @param isTransactional whether records are sent in transactions, for exactly-once
     RecordSender(TaskProducer producer, ProductionExceptionHandler handler, boolean isTransactional) {
         this.isTransactional = isTransactional;
         this.producer = producer;
@@ -81,9 +81,9 @@ final class RecordSender implements AutoCloseable {
         writes.of(task, changelog).startAfter(lastOffset);
     }
 
-    /// Where one task's records go.
+    /// Returns the output through which one task sends records.
     ///
-    /// @param changelogs topics that it keeps its stores in
+    /// @param changelogs the task's changelog topics
     TaskOutput of(TaskId task, Set<String> changelogs) {
         return new TaskOutput() {
             private final Route[] routes = new Route[ROUTES_MAX];
@@ -97,7 +97,8 @@ final class RecordSender implements AutoCloseable {
             @Override
             public void sendResult(String topic, int partition, byte[] key, byte[] value, long timestampMs,
                     Headers headers, String sink, RecordMetadata origin) {
-                // This transaction will be aborted, and the handler need not hear of all that would have been in it.
+                // This transaction will be aborted, so further records are dropped instead of each failing in the
+                // handler.
                 if (isTransactional && failure != null) return;
                 Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
@@ -125,20 +126,20 @@ final class RecordSender implements AutoCloseable {
         };
     }
 
-    /// What many records have in common until they are written: where they come from, and where they go.
+    /// A send callback that is shared by all records with the same input partition, sink and destination topic.
     private final class Route implements SharedReceipt {
         private final TaskId task;
         private final String topic;
         private final boolean hasPartition;
         private final boolean wantsOffset;
-        /// Null if they are no results.
+        /// The name of the sink node. Null for records that no sink wrote, such as changelog records.
         private final String sink;
         private final String inputTopic;
         private final int inputPartition;
         private final Gap gapBefore = gap;
         /// Null unless they are changes of a store.
         private final ChangelogWrites.Count count;
-        /// Of the input record whose result is being sent.
+        /// The offset of the input record whose result is being sent.
         private long offset;
 
         Route(TaskId task, Event first, boolean wantsOffset, String sink, RecordMetadata origin) {
@@ -176,15 +177,15 @@ final class RecordSender implements AutoCloseable {
                     event.key(), event.value(), event.headers());
             RecordOrigin origin = sink == null ? null : new RecordOrigin(inputTopic, inputPartition, inputOffset,
                     event.timestampMs(), ProducerRecords.headers(event), null, null);
-            return new Errand(RecordSender.this, task, given, wantsOffset, sink, origin, gapBefore);
+            return new SentRecord(RecordSender.this, task, given, wantsOffset, sink, origin, gapBefore);
         }
     }
 
-    /// All that is known of one record, for the handler.
+    /// The send callback of a single record, with the context that the exception handler needs.
     ///
-    /// @param sink null, as is the origin, if it is not a result
-    /// @param gapBefore what the transaction lacked when the record was sent; mostly null
-    private record Errand(RecordSender sender, TaskId task, Event event, boolean wantsOffset, String sink,
+    /// @param sink null, like `origin`, if no sink wrote the record
+    /// @param gapBefore a record that this transaction had already skipped when this one was sent; usually null
+    private record SentRecord(RecordSender sender, TaskId task, Event event, boolean wantsOffset, String sink,
             RecordOrigin origin, Gap gapBefore) implements Receipt {
         @Override
         public void written(TopicPartition partition, long offset, long timestampMs) {
@@ -197,8 +198,8 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /// A record that a transaction lacks. A producer commits no such transaction, unless it is one of the program's
-    /// own that has held the record back. To do the work again would lead to the same record, so the thread ends.
+    /// A failed record that the handler skipped within a transaction. Such a transaction cannot commit, unless a custom
+    /// producer rejected the record without sending it. Reprocessing would fail the same way, so the thread dies.
     private record Gap(TaskId task, String topic, KafkaException why) {
         StreamsException failure() {
             return new StreamsException("Task " + task + " could not write to topic " + topic + ": " + why.getMessage()
@@ -208,7 +209,7 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /// A record that stands for one that failed. If it is lost too, the input must not count as done.
+    /// A dead-letter record for a failed send. If it also fails, the input offset must not be committed.
     private record DeadLetter(RecordSender sender, TaskId task, Event event) implements Receipt {
         @Override
         public void written(TopicPartition partition, long offset, long timestampMs) {}
@@ -225,7 +226,7 @@ final class RecordSender implements AutoCloseable {
     }
 
     private synchronized void fail(KafkaException why) {
-        if (failure == null && !isGivingUp) failure = why;
+        if (failure == null && !isAborting) failure = why;
     }
 
     private synchronized void note(TopicPartition partition, long offset) {
@@ -233,16 +234,17 @@ final class RecordSender implements AutoCloseable {
         lastOffsets.merge(partition, offset, Math::max);
     }
 
-    /// On the producer's loop, or on the thread if the record was refused at once.
-    private void failed(Errand errand, RuntimeException thrown) {
+    /// Handles a failed send. Runs on the producer's network thread, or on the stream thread if the send failed at
+    /// once.
+    private void failed(SentRecord sent, RuntimeException thrown) {
         lacksOffsets = true;
-        KafkaException why = Refusals.forHandler(thrown);
-        if (!isForHandler(errand, why)) return;
-        TaskId task = errand.task();
-        String topic = errand.event().topic();
+        KafkaException why = ClientErrors.forHandler(thrown);
+        if (!isForHandler(sent, why)) return;
+        TaskId task = sent.task();
+        String topic = sent.event().topic();
         Response response;
         try {
-            response = ask(errand, why);
+            response = ask(sent, why);
         } catch (Throwable broken) {
             StreamsException failed = new StreamsException("The production exception handler failed for a record of"
                     + " task " + task + " that topic " + topic + " did not take: " + broken, broken, task);
@@ -257,7 +259,7 @@ final class RecordSender implements AutoCloseable {
             }
         }
         synchronized (this) {
-            if (isGivingUp) return;
+            if (isAborting) return;
             if (result == Result.RESUME) {
                 LOG.warn("Task {} dropped a record for topic {}, as the exception handler chose: {}", task, topic,
                         why.getMessage());
@@ -271,30 +273,30 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /// Deals with the refusals in which the program has no say.
-    private synchronized boolean isForHandler(Errand errand, KafkaException why) {
-        if (isGivingUp) return false;
-        if (Refusals.isMigration(why)) {
+    /// Whether a failure goes to the exception handler. Fencing and fatal errors bypass it, and are recorded here.
+    private synchronized boolean isForHandler(SentRecord sent, KafkaException why) {
+        if (isAborting) return false;
+        if (ClientErrors.isMigration(why)) {
             fail(new TaskMigratedException("Another instance has taken over the transactions of this thread: "
                     + why.getMessage(), why));
-        } else if (errand.gapBefore() != null && Refusals.haveOneCause(why, errand.gapBefore().why())) {
-            fail(errand.gapBefore().failure());
-        } else if (Refusals.isHopeless(why)) {
-            fail(errand.task(), errand.event().topic(), why);
+        } else if (sent.gapBefore() != null && ClientErrors.haveOneCause(why, sent.gapBefore().why())) {
+            fail(sent.gapBefore().failure());
+        } else if (ClientErrors.isFatal(why)) {
+            fail(sent.task(), sent.event().topic(), why);
         } else {
             return true;
         }
         return false;
     }
 
-    /// @return null if the handler has no answer
-    private Response ask(Errand errand, KafkaException why) {
-        RecordOrigin origin = errand.origin() != null ? errand.origin() : RecordOrigin.at(-1);
-        return handler.handleError(new FailureSite(origin, errand.sink(), errand.task(), null),
-                ProducerRecords.of(errand.event()), why);
+    /// Calls the production exception handler, which may return null.
+    private Response ask(SentRecord sent, KafkaException why) {
+        RecordOrigin origin = sent.origin() != null ? sent.origin() : RecordOrigin.at(-1);
+        return handler.handleError(new FailureSite(origin, sent.sink(), sent.task(), null),
+                ProducerRecords.of(sent.event()), why);
     }
 
-    /// The task of each record that a handler has let go since the last call.
+    /// Returns the task of each record that the handler has skipped since the last call.
     synchronized List<TaskId> takeDropped() {
         if (dropped.isEmpty()) return List.of();
         List<TaskId> tasks = List.copyOf(dropped);
@@ -307,21 +309,21 @@ final class RecordSender implements AutoCloseable {
         return sentCount;
     }
 
-    /// Whether records may wait for others to go with them.
+    /// Whether records may still be lingering in the producer.
     boolean isHolding() {
         return isHolding;
     }
 
-    /// Has them go: there are no others for now.
+    /// Sends lingering records immediately, because no more are expected for now.
     void sendNow() {
         isHolding = false;
         producer.sendNow();
     }
 
-    /// Waits until all has been written.
+    /// Waits until all sent records are acknowledged.
     ///
     /// @return the last offset of each changelog partition that was written to since the last call
-    /// @throws StreamsException if something was not
+    /// @throws StreamsException if a send has failed
     Map<TopicPartition, Long> flush() {
         flushWithLetters();
         check();
@@ -345,7 +347,7 @@ final class RecordSender implements AutoCloseable {
         } while (sendLetters());
     }
 
-    /// @return whether there were any
+    /// Sends the queued dead-letter records, and returns whether there were any.
     private boolean sendLetters() {
         boolean hasAny = false;
         for (DeadLetter each = letters.poll(); each != null; each = letters.poll()) {
@@ -355,9 +357,8 @@ final class RecordSender implements AutoCloseable {
         return hasAny;
     }
 
-    /// Makes all that was sent be read, together with what the group has read for it.
-    ///
-    /// It throws if the group or the coordinator of transactions has gone on without this thread.
+    /// Commits the transaction together with the consumed offsets. Throws if the group coordinator or the transaction
+    /// coordinator has fenced this thread.
     ///
     /// @return false if a rebalance has just ended the generation, and the transaction is still open
     boolean commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group,
@@ -367,31 +368,31 @@ final class RecordSender implements AutoCloseable {
             else if (!producer.offerCommit(offsets, group)) return false;
         } catch (RuntimeException refused) {
             Gap known = gap;
-            throw known != null && Refusals.haveOneCause(refused, known.why()) ? known.failure() : refused;
+            throw known != null && ClientErrors.haveOneCause(refused, known.why()) ? known.failure() : refused;
         }
         gap = null;
         return true;
     }
 
-    /// As [TaskProducer#survivesRebalances].
+    /// Whether the transaction stays open when a rebalance rejects its offsets.
     boolean survivesRebalances() {
         return producer.survivesRebalances();
     }
 
-    /// Has nobody ever read what was sent since the last commit. Without transactions it cannot be taken back, and
-    /// has to arrive before stores read their changelogs to the end.
+    /// Aborts the open transaction. Without transactions, sent records cannot be undone, so they are flushed instead:
+    /// they must be in the changelogs before stores are restored.
     void giveUp() {
         if (!isTransactional) {
             if (sentCount > 0) flushWithLetters();
             return;
         }
         synchronized (this) {
-            isGivingUp = true;
+            isAborting = true;
         }
         producer.abort();
         letters.clear();
         synchronized (this) {
-            isGivingUp = false;
+            isAborting = false;
             failure = null;
             gap = null;
             corrupted.clear();
@@ -399,8 +400,8 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /// Throws what went wrong. What ends the thread or spoils the transaction is thrown each time, so that no later
-    /// commit passes over it.
+    /// Throws any pending send failure. One that is fatal to the thread or the transaction is thrown on every call, so
+    /// that no later commit can succeed.
     void check() {
         sendLetters();
         throwFailure();
@@ -419,12 +420,13 @@ final class RecordSender implements AutoCloseable {
         }
     }
 
-    /// What records take of `buffer.memory`; 0 if a producer of the program's own does not tell. For any thread.
+    /// Returns the used bytes of `buffer.memory`, or 0 if a custom producer has no such metrics. Callable from any
+    /// thread.
     long heldBytes() {
         return producer.heldBytes();
     }
 
-    /// What the producer counts.
+    /// Returns the producer's metrics.
     Map<MetricName, ? extends Metric> metrics() {
         return producer.metrics();
     }
@@ -432,7 +434,7 @@ final class RecordSender implements AutoCloseable {
     @Override
     public void close() {
         try (producer) {
-            // A record that ends the thread may have been refused just now, and its dead letter still has to go.
+            // The send that killed the thread may have just failed, and its dead-letter record must still be sent.
             if (!isTransactional) sendLetters();
         }
     }

@@ -14,30 +14,31 @@ final class RestoreProgress {
 
     private final String thread;
     private final Clock clock;
-    private List<Replay> restoringThen = List.of();
+    private List<ChangelogRestore> restoringThen = List.of();
     private long toldAtMs;
-    private long countThen;
+    private long lastCount;
 
     RestoreProgress(String thread, Clock clock) {
         this.thread = thread;
         this.clock = clock;
     }
 
-    void told(Collection<Replay> replays) {
-        List<Replay> restoring = replays.stream().filter(each -> each.held.stage == HeldTask.Stage.RESTORING).toList();
+    void told(Collection<ChangelogRestore> replays) {
+        List<ChangelogRestore> restoring =
+                replays.stream().filter(each -> each.held.stage == HeldTask.Stage.RESTORING).toList();
         long nowMs = clock.nowMs();
         boolean isDue = nowMs - toldAtMs >= EVERY_MS;
         // A rate can be measured only while the same changelogs are read.
         boolean isSame = restoring.equals(restoringThen);
         if (isSame && !isDue) return;
         long count = restoring.stream().mapToLong(each -> each.count).sum();
-        if (isSame) log(restoring, (count - countThen) * 1_000 / (nowMs - toldAtMs));
+        if (isSame) log(restoring, (count - lastCount) * 1_000 / (nowMs - toldAtMs));
         restoringThen = restoring;
         toldAtMs = nowMs;
-        countThen = count;
+        lastCount = count;
     }
 
-    private void log(List<Replay> restoring, long perSecond) {
+    private void log(List<ChangelogRestore> restoring, long perSecond) {
         long all = restoring.stream().mapToLong(each -> each.end - each.begunAt).sum();
         long left = restoring.stream().mapToLong(each -> Math.max(0, each.end - each.next)).sum();
         if (left == 0) return;

@@ -34,16 +34,16 @@ import moldau.streams.state.HostInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// An instance's part in copying state, if the program wants it: `moldau.snapshot.port` or `moldau.snapshot.dir`. It
-/// gives snapshots of its tasks, and fetches them for tasks that come to it, whichever of its threads is to have them
-/// by then.
+/// Manages an instance's state snapshots if `moldau.snapshot.port` or `moldau.snapshot.dir` is set. It serves snapshots
+/// of local tasks and fetches snapshots for incoming tasks, independently of which thread ends up owning them.
 final class SnapshotExchange implements SnapshotSource {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotExchange.class);
     private static final int FETCHES_MAX = 2;
-    /// A task that has to begin anew so soon after it got a snapshot may have been failed by that.
+    /// A task that is reopened this soon after installing a snapshot fetches no other, because the snapshot may be at
+    /// fault.
     private static final long DISTRUST_MS = 60_000;
 
-    /// What [#bring] has come to.
+    /// The result of [#bring].
     enum Outcome {
         UNDER_WAY,
         NONE,
@@ -56,7 +56,7 @@ final class SnapshotExchange implements SnapshotSource {
     private final CommittedReadProof proof;
     private final Semaphore turns = new Semaphore(FETCHES_MAX, true);
     private final Map<TaskId, SnapshotJob> jobs = new HashMap<>();
-    /// The tasks that each thread is to have.
+    /// The tasks that are assigned to each thread.
     private final Map<Object, Set<TaskId>> wanted = new HashMap<>();
     private final Map<TaskId, Long> installedAtMs = new HashMap<>();
     /// Work on a task's files in the background, during which no snapshot is fetched for it.
@@ -64,16 +64,16 @@ final class SnapshotExchange implements SnapshotSource {
     /// Tasks that restore from their changelogs, and keep a part of a snapshot in case its source comes back.
     private final Set<TaskId> brokenOff = new HashSet<>();
     private Supplier<List<OpenTask>> open;
-    /// Null if there are no snapshots.
+    /// Null if snapshots are disabled.
     private ExecutorService threads;
-    /// Null, as is the work on it, without a folder.
+    /// This field and `archiving` are null unless `moldau.snapshot.dir` is set.
     private SnapshotArchive archive;
     private Future<?> archiving;
-    /// Null, as is the server, without a port.
+    /// This field and `server` are null unless `moldau.snapshot.port` is set.
     private MemberCertificate certificate;
     private SnapshotServer server;
     private String address = "";
-    /// Until when snapshots that are being sent go on after the tasks are closed.
+    /// The deadline until which outgoing snapshot transfers may continue after the tasks have closed.
     private volatile long finishByMs = Long.MIN_VALUE;
 
     SnapshotExchange(Application application) {
@@ -83,9 +83,10 @@ final class SnapshotExchange implements SnapshotSource {
         this.proof = new CommittedReadProof(application.admin(), application.id());
     }
 
-    /// Before any thread starts. Without either setting, or without state on disk, it does nothing.
+    /// Starts serving and archiving snapshots. Must be called before any stream thread starts. Does nothing if neither
+    /// setting is present, or if there are no persistent stores.
     ///
-    /// @param open what the threads have now
+    /// @param open supplies the threads' current tasks
     void start(Supplier<List<OpenTask>> open) {
         Settings settings = application.config().settings();
         int port = settings.get(StreamsSettings.MOLDAU_SNAPSHOT_PORT);
@@ -104,12 +105,12 @@ final class SnapshotExchange implements SnapshotSource {
         if (archive != null) archiving = submit(new SnapshotArchiver(application, this, open));
     }
 
-    /// A future would keep a failure to itself.
+    /// Submits background work with a guard that reports failures, which the future would otherwise swallow.
     private Future<?> submit(Runnable work) {
         return threads.submit(application.helpers().guarded(work));
     }
 
-    /// The folder is not made: one that is missing is more likely a volume that is not mounted.
+    /// Validates `moldau.snapshot.dir`. A missing directory is not created, because it is probably an unmounted volume.
     private Path archivePath(String shared) {
         String key = StreamsSettings.MOLDAU_SNAPSHOT_DIR.key();
         if (!new File(shared).isDirectory()) {
@@ -142,12 +143,12 @@ final class SnapshotExchange implements SnapshotSource {
         server.serve(factory, this, folder);
     }
 
-    /// As in [moldau.streams.engine.group.Announcement].
+    /// Returns the snapshot server's `host:port`, in the format of [moldau.streams.engine.group.Announcement].
     String address() {
         return address;
     }
 
-    /// Empty if there are no snapshots.
+    /// Returns the fingerprint of this instance's certificate, or an empty string if it serves no snapshots.
     String fingerprint() {
         return certificate == null ? "" : certificate.fingerprint();
     }
@@ -173,7 +174,7 @@ final class SnapshotExchange implements SnapshotSource {
         return peers.mayHaveLost(task);
     }
 
-    /// Null if there is none.
+    /// Returns the archive, or null if `moldau.snapshot.dir` is not set.
     SnapshotArchive archive() {
         return archive;
     }
@@ -195,7 +196,8 @@ final class SnapshotExchange implements SnapshotSource {
     @Override
     public List<OpenStore> stores(TaskId task) {
         List<OpenStore> stores = new ArrayList<>();
-        // The receiver takes a snapshot for current, and would not notice that tombstones since then are gone.
+        // Lagging stores are not offered. The receiver assumes that a snapshot is current, and would not notice that
+        // compaction has since removed tombstones.
         if (StoreAge.isBehind(application.directory().of(task))) return stores;
         Map<String, String> ids = ChangelogIds.noted(application.directory().of(task));
         ChangelogEpochs epochs = new ChangelogEpochs(application.directory().of(task));
@@ -210,7 +212,7 @@ final class SnapshotExchange implements SnapshotSource {
         return stores;
     }
 
-    /// Stops fetching for tasks that no thread is to have any more.
+    /// Records a thread's assigned tasks, and cancels the fetches of tasks that are no longer assigned to any thread.
     synchronized void want(Object thread, Set<TaskId> tasks) {
         if (tasks.isEmpty()) wanted.remove(thread);
         else wanted.put(thread, Set.copyOf(tasks));
@@ -224,12 +226,12 @@ final class SnapshotExchange implements SnapshotSource {
         return wanted.values().stream().anyMatch(each -> each.contains(task));
     }
 
-    /// Whether a part of a snapshot is here, with which [#bring] would go on.
+    /// Whether the task has a partially downloaded snapshot that [#bring] could resume.
     synchronized boolean isBrokenOff(TaskId task) {
         return brokenOff.contains(task);
     }
 
-    /// Tells that a task's stores have caught up with their changelogs, so that no part of a snapshot is needed.
+    /// Deletes a task's partial snapshot, because its stores have caught up from their changelogs.
     synchronized void caughtUp(TaskId task) {
         if (!brokenOff.remove(task)) return;
         chores.put(task, submit(() -> {
@@ -241,8 +243,8 @@ final class SnapshotExchange implements SnapshotSource {
         }));
     }
 
-    /// Looks for a snapshot, and puts it in place when it has come. Asked again and again by the thread that is about
-    /// to open the task, which has its directory meanwhile.
+    /// Starts fetching a snapshot, and installs it once it has arrived. The thread that is about to open the task calls
+    /// this repeatedly, and holds the lock of the task's directory during each call.
     ///
     /// @param changelogs by store
     /// @param inputs of the task, which may be changelogs too
@@ -262,7 +264,7 @@ final class SnapshotExchange implements SnapshotSource {
         return job != null;
     }
 
-    /// Begins a job if there is none.
+    /// Returns the task's finished job, or null. Starts a job if the task has none and may fetch a snapshot.
     private synchronized SnapshotJob finished(TaskId task, Map<String, TopicPartition> changelogs,
             Set<TopicPartition> inputs) {
         SnapshotJob job = jobs.get(task);
@@ -312,7 +314,7 @@ final class SnapshotExchange implements SnapshotSource {
         }
     }
 
-    /// Deletes what has come of snapshots for tasks that have gone elsewhere.
+    /// Deletes the partial snapshots of tasks that have moved to other instances.
     synchronized void deleteUnwanted() {
         if (!application.directory().isKept()) return;
         jobs.values().removeIf(each -> each.isCancelled() && each.isDone());
@@ -326,12 +328,12 @@ final class SnapshotExchange implements SnapshotSource {
         }
     }
 
-    /// Has [#close] wait for snapshots that are being sent, as long as they can arrive within this time from now.
+    /// Makes [#close] wait for outgoing snapshot transfers that can finish within `limitMs` from now.
     void finishWithin(long limitMs) {
         finishByMs = Times.sum(application.world().clock().nowMs(), limitMs);
     }
 
-    /// Waits until the snapshots that were put in place are on the disk.
+    /// Stops all transfers, and waits until the installed snapshots have been synced to disk.
     void close() {
         if (threads == null) return;
         synchronized (this) {

@@ -32,18 +32,18 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds out whether a snapshot would bring a task here sooner than its changelogs, and fetches it. It has a thread of
-/// its own and does not touch the task's directory. Whatever goes wrong, the changelogs are still there. What has come
-/// of a snapshot whose source has ended is kept, for a later job to go on with.
+/// Decides whether a snapshot would restore a task faster than its changelogs, and if so fetches it. The job runs on
+/// its own thread and does not modify the task's directory, so after any failure the task can restore from its
+/// changelogs. A partial download whose source has stopped is kept for a later job to resume.
 final class SnapshotJob implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotJob.class);
-    /// To copy so many bytes takes about as long as to put one record back.
+    /// Restoring one changelog record takes about as long as copying this many snapshot bytes.
     private static final long BYTES_PER_RECORD = 500;
-    /// And so many for each byte of that record.
+    /// The additional cost of restoring each byte of a changelog record, in copied snapshot bytes.
     private static final long REPLAYED_BYTE_COST = 3;
-    /// Rounds in a row in which no instance has brought the snapshot further.
+    /// The job gives up after this many consecutive rounds in which no peer advanced the download.
     private static final int FAILURES_MAX = 3;
-    /// The same, while the rest of a snapshot is at an instance that is still opening the task.
+    /// The limit on rounds without progress while the peer with the rest of the snapshot is still opening the task.
     private static final int OPENING_ROUNDS_MAX = 40;
     private static final long AGAIN_MS = 500;
 
@@ -61,9 +61,9 @@ final class SnapshotJob implements Runnable {
     private volatile boolean isAwaited;
     private volatile boolean isBrokenOff;
     private volatile Fetched fetched;
-    /// Of the last offer that was taken.
+    /// The size of the snapshot that was last accepted.
     private long offeredBytes;
-    /// Bytes of the offer that are here, and the most that ever were.
+    /// The bytes that have been received in the current attempt, and the maximum over all attempts.
     private long here;
     private long furthest;
 
@@ -94,22 +94,22 @@ final class SnapshotJob implements Runnable {
         return isDone;
     }
 
-    /// Null if the changelogs are to be read.
+    /// Returns the fetched snapshot, or null if the task must restore from its changelogs.
     Fetched fetched() {
         return fetched;
     }
 
-    /// Whether a part of a snapshot is kept.
+    /// Whether the download was interrupted, and the partial snapshot is kept.
     boolean isBrokenOff() {
         return isBrokenOff;
     }
 
-    /// Tells that the task is to run here, and stands still until this job is done.
+    /// Marks the task as active, and therefore blocked until this job is done. This call does not wait.
     void await() {
         isAwaited = true;
     }
 
-    /// Has it end soon. What has come stays for the next.
+    /// Makes the job stop soon. Downloaded files are kept for the next job.
     void cancel() {
         isCancelled = true;
         try {
@@ -130,7 +130,7 @@ final class SnapshotJob implements Runnable {
             if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable && mayRead()) {
                 Fetched found = fromPeers();
                 fetched = found == null && exchange.archive() != null ? fromArchive() : found;
-                // The task's stores are about to need as much room as the whole snapshot.
+                // Keep a partial download only if the disk still has room to restore the stores from their changelogs.
                 isBrokenOff = fetched == null && hasBegun() && freeBytes() > offeredBytes;
             }
             if (fetched == null && !isCancelled && !isBrokenOff) Trees.delete(exchange.folder().incoming(task));
@@ -197,7 +197,7 @@ final class SnapshotJob implements Runnable {
         return null;
     }
 
-    /// @return null if that instance has nothing of use
+    /// Fetches a snapshot from a peer. Returns null if the peer has no usable one.
     private Fetched from(Peer peer) throws IOException, InterruptedException {
         exchange.turns().acquire();
         try (SnapshotFetch call = new SnapshotFetch(exchange.certificate(), exchange.proof())) {
@@ -229,7 +229,7 @@ final class SnapshotJob implements Runnable {
         return ChangelogIds.now(application.admin(), changelogs.values().stream().map(TopicPartition::topic).toList());
     }
 
-    /// @return null if it has nothing of use
+    /// Fetches the newest usable snapshot from the archive. Returns null if there is none.
     private Fetched fromArchive() throws IOException, InterruptedException {
         SnapshotArchive archive = exchange.archive();
         for (ArchivedSnapshot each : archive.of(task)) {
@@ -245,7 +245,7 @@ final class SnapshotJob implements Runnable {
         return null;
     }
 
-    /// @return null if it has come, or else why not
+    /// Copies a snapshot from the archive. Returns null on success, or else the reason for the failure.
     private String take(ArchivedSnapshot snapshot) throws InterruptedException {
         long bytes = snapshot.offer().bytes();
         exchange.turns().acquire();
@@ -265,9 +265,10 @@ final class SnapshotJob implements Runnable {
         }
     }
 
-    /// Compaction forgets deletions after a while. A snapshot from before one that is forgotten would keep its key.
+    /// Checks a snapshot's age. If compaction has removed a tombstone written after the snapshot, its key would
+    /// survive.
     ///
-    /// @return null if the changelogs still have all deletions since the snapshot
+    /// @return why the snapshot is unusable; null if the changelogs still have all tombstones since it was taken
     private String staleness(ArchivedSnapshot snapshot) {
         TombstoneRetention retention = new TombstoneRetention(application.admin(), changelogs.values());
         long ageMs = clock.wallMs() - asOfMs(snapshot);
@@ -283,7 +284,8 @@ final class SnapshotJob implements Runnable {
         return null;
     }
 
-    /// The stores of a snapshot are as of the commit before it.
+    /// Returns when the snapshot's data was current. It reflects the previous commit, up to one commit interval
+    /// earlier.
     private long asOfMs(ArchivedSnapshot snapshot) {
         return snapshot.wallMs() - Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
     }
@@ -296,7 +298,7 @@ final class SnapshotJob implements Runnable {
                 new Filling(all - here, all, true, pace.leftMs(all - here, clock.nowMs())));
     }
 
-    /// @return null if the offer is to be taken
+    /// Returns why an offered snapshot should be rejected, or null to accept it.
     private String objection(SnapshotOffer offer, Map<String, String> ids) throws IOException {
         if (offer.stores().isEmpty()) return "it has no store of the task on disk";
         Path own = application.directory().of(task);
@@ -324,7 +326,7 @@ final class SnapshotJob implements Runnable {
             gained += each.offset() + 1 - Math.max(starts.get(changelog), had.getOrDefault(changelog, -1L) + 1);
             records += each.offset() + 1 - starts.get(changelog);
         }
-        // A changelog has at least the bytes of its store.
+        // The record size is estimated from the snapshot, because a changelog is at least as large as its store.
         double recordCost = BYTES_PER_RECORD + REPLAYED_BYTE_COST * (double) offer.bytes() / Math.max(1, records);
         if (gained <= lagAcceptable || gained * recordCost < offer.bytes()) {
             return "replaying the " + Math.max(0, gained) + " records by which it is ahead is faster";

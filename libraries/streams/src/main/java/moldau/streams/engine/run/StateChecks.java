@@ -17,7 +17,7 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares the stores that a thread has opened with what the cluster says, before the thread relies on them.
+/// Validates newly opened stores against their changelogs' topic ids, offsets and retention before a thread uses them.
 final class StateChecks {
     private static final Logger LOG = LoggerFactory.getLogger(StateChecks.class);
 
@@ -27,15 +27,15 @@ final class StateChecks {
         this.application = application;
     }
 
-    /// Notes for the other tasks which topics their state is of.
+    /// Compares the saved changelog topic ids with the current ones, and saves them for the tasks without a mismatch.
     ///
-    /// @return the tasks whose state is of topics that have been deleted and created again
+    /// @return the tasks whose changelogs have been deleted and recreated
     Set<TaskId> ofFormerTopics(List<HeldTask> fresh) {
         List<HeldTask> onDisk = fresh.stream().filter(each -> !each.task.files().isEmpty()).toList();
         Set<String> topics = onDisk.stream().flatMap(each -> topics(each).stream()).collect(Collectors.toSet());
         Map<String, String> ids = ChangelogIds.now(application.admin(), topics);
         if (ids.size() < topics.size()) {
-            // A broker may not have heard of a topic that has just been made. The question for offsets waits for it.
+            // A new topic may not be in the broker's metadata yet. Listing its offsets waits until it is.
             application.admin().offsets(topics.stream().map(each -> new TopicPartition(each, 0)).toList(),
                     Admin.LATEST);
             ids = ChangelogIds.now(application.admin(), topics);
@@ -55,7 +55,7 @@ final class StateChecks {
         return task.task.changelogs().stream().map(each -> each.changelog().topic()).collect(Collectors.toSet());
     }
 
-    /// Has the stores deleted that reading on in their changelogs would not make right.
+    /// Marks for deletion the stores that would be wrong even after reading the rest of their changelogs.
     ///
     /// @param committed the offsets of the group
     /// @return the tasks that have such a store, and have to be closed and opened again
@@ -92,7 +92,7 @@ final class StateChecks {
         return new LeaderEpochs(application.admin()).hasLost(log.changelog(), mark, currentEpoch);
     }
 
-    /// Has the stores deleted whose changelogs no longer have the records that come next for them.
+    /// Marks for deletion the stores whose next offset is below their changelog's log start offset.
     ///
     /// @return the tasks that have such a store, and have to be closed and opened again
     Set<TaskId> distrustTrimmed(List<HeldTask> tasks) {
@@ -122,7 +122,7 @@ final class StateChecks {
         return filled;
     }
 
-    /// The changelogs of which a task's stores have something.
+    /// Returns the changelogs from which a task's stores already contain records.
     static List<ChangelogState> filled(HeldTask held) {
         return changelogs(held).filter(each -> each.lastOffset() >= 0).toList();
     }
@@ -132,13 +132,13 @@ final class StateChecks {
                 .filter(each -> !each.isSource() || held.task.inputs().contains(each.changelog()));
     }
 
-    /// Where the group reads on in an input; 0 if it has committed nothing there.
+    /// Returns the group's committed offset for an input partition, or 0 if there is none.
     static long next(Map<TopicPartition, Groups.Committed> committed, TopicPartition input) {
         return committed.containsKey(input) ? committed.get(input).offset() : 0;
     }
 
-    /// @param end up to which the store is to have its changelog
-    /// @return null if the store can be trusted
+    /// @param end the offset up to which the store must be restored
+    /// @return why the store must be rebuilt; null if it can be trusted
     private String objection(HeldTask held, ChangelogState log, long end, TombstoneRetention retention) {
         if (log.isSource() && log.lastOffset() >= end) {
             return "it has records that the group has not committed, as after a reset of the offsets";
@@ -152,7 +152,7 @@ final class StateChecks {
     }
 
     private boolean isBehind(ChangelogState log, long end) {
-        // The marker of the last transaction is the one offset that a complete store does not have.
+        // With exactly-once, a complete store lags by one offset: the last transaction's marker.
         return end - (log.lastOffset() + 1) > (application.config().exactlyOnce() && !log.isSource() ? 1 : 0);
     }
 }

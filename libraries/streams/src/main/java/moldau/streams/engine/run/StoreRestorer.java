@@ -26,13 +26,13 @@ import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
 
-/// Fills the stores of one thread's tasks from their changelogs: those of tasks that are to run up to
-/// the end, those of standby tasks for as long as they are here.
+/// Restores the stores of one thread's tasks from their changelogs: up to the end offset for active tasks, and
+/// continuously for standby tasks.
 final class StoreRestorer implements AutoCloseable {
-    /// How often it is asked how far changelogs are to be read: as often as the group commits, within these bounds.
+    /// The offsets up to which changelogs are read are refreshed once per commit interval, clamped to these bounds.
     private static final long ASK_MS_MIN = 200;
     private static final long ASK_MS_MAX = 5_000;
-    /// That a store of the program's own gets on standby between two notes of how far it is.
+    /// How many records a standby store receives between checkpoints, which custom stores need.
     private static final long CHECKPOINT_RECORDS = 100_000;
     private static final long FEW_RECORDS = 500;
 
@@ -44,10 +44,10 @@ final class StoreRestorer implements AutoCloseable {
     private final RestoreProgress progress;
     private final ThreadMeters meters;
     private final long lagAcceptable;
-    private final Map<TopicPartition, Replay> replays = new TreeMap<>();
+    private final Map<TopicPartition, ChangelogRestore> replays = new TreeMap<>();
     /// The next offset of each changelog, for other threads.
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
-    /// Whether standby tasks came that had much to read.
+    /// Whether standby tasks were added or found lagging, and have not yet been reported as caught up.
     private boolean isCatchingUp;
     private long askAtMs;
 
@@ -62,16 +62,16 @@ final class StoreRestorer implements AutoCloseable {
         this.progress = new RestoreProgress(thread, application.world().clock());
     }
 
-    /// Begins with tasks whose stores are open. If the cluster does not answer, nothing has changed.
+    /// Starts restoring tasks whose stores are open. If the cluster is unreachable, this throws and changes nothing.
     ///
-    /// @param committed offsets of the group, for changelogs that are inputs
-    /// @return tasks whose stores are not of their changelogs: they have to begin with empty ones
+    /// @param committed the group's offsets, for changelogs that are source topics
+    /// @return the tasks whose store offsets are out of range, and which must be rebuilt from empty stores
     Set<TaskId> begin(Collection<HeldTask> tasks, Map<TopicPartition, Groups.Committed> committed) {
         Map<TopicPartition, StreamTask.ChangelogState> logs = new TreeMap<>();
         Map<TopicPartition, HeldTask> owners = new TreeMap<>();
         for (HeldTask held : tasks) {
             for (StreamTask.ChangelogState each : held.task.changelogs()) {
-                // A task that reads a larger topic beside this one may have no partition of it.
+                // If another input topic has more partitions, this task may have no partition of the source topic.
                 if (each.isSource() && !held.task.inputs().contains(each.changelog())) continue;
                 logs.put(each.changelog(), each);
                 owners.put(each.changelog(), held);
@@ -94,16 +94,16 @@ final class StoreRestorer implements AutoCloseable {
         logs.forEach((changelog, log) -> {
             HeldTask held = owners.get(changelog);
             long next = log.lastOffset() < 0 ? starts.get(changelog) : log.lastOffset() + 1;
-            long end = held.stage == HeldTask.Stage.STANDBY ? Replay.NEVER : ends.get(changelog);
+            long end = held.stage == HeldTask.Stage.STANDBY ? ChangelogRestore.NEVER : ends.get(changelog);
             if (log.isSource()) end = Math.min(ends.get(changelog), StateChecks.next(committed, changelog));
-            Replay before = replays.put(changelog, new Replay(held, log, next, end));
+            ChangelogRestore before = replays.put(changelog, new ChangelogRestore(held, log, next, end));
             assert before == null : changelog + " is read for two stores";
             applied.put(changelog, next);
         });
         consumer.assign(replays.keySet());
         consumer.resume(logs.keySet());
         for (TopicPartition each : logs.keySet()) {
-            Replay replay = replays.get(each);
+            ChangelogRestore replay = replays.get(each);
             if (logs.get(each).lastOffset() < 0) consumer.seek(each, replay.next);
             else consumer.seek(each, replay.held.epochs.position(each, replay.next));
             if (replay.isStandby) standbyListener.onUpdateStart(each, replay.store, replay.next);
@@ -121,39 +121,40 @@ final class StoreRestorer implements AutoCloseable {
         followEnds();
     }
 
-    /// A changelog that was cut since its end was looked up may never reach that end again.
+    /// Refreshes the end offsets of stalled restorations, because a truncated changelog may never reach its old end.
     private void followEnds() {
         List<TopicPartition> stalled = replays.values().stream()
                 .filter(each -> !each.isStandby && !each.isDone() && consumer.lag(each.changelog) == 0)
                 .map(each -> each.changelog).toList();
         if (stalled.isEmpty()) return;
         application.admin().offsets(stalled, Admin.LATEST).forEach((changelog, end) -> {
-            Replay replay = replays.get(changelog);
+            ChangelogRestore replay = replays.get(changelog);
             replay.held.isAheadOfLog |= end < replay.next;
             replay.end = Math.min(replay.end, end);
         });
     }
 
-    /// A store whose changelog is an input has no more of it than the group has committed, also on standby.
+    /// Advances the limit of standby stores whose changelog is a source topic. They must not pass the committed offset.
     private void followCommits() {
-        List<Replay> bounded = replays.values().stream().filter(each -> each.isSource && each.isStandby).toList();
+        List<ChangelogRestore> bounded =
+                replays.values().stream().filter(each -> each.isSource && each.isStandby).toList();
         if (bounded.isEmpty()) return;
         Map<TopicPartition, Groups.Committed> committed = application.admin().groups().committed(application.id());
-        for (Replay each : bounded) {
+        for (ChangelogRestore each : bounded) {
             each.end = Math.max(each.end, StateChecks.next(committed, each.changelog));
             if (!each.isDone()) consumer.resume(List.of(each.changelog));
         }
     }
 
-    private List<Replay> of(HeldTask held) {
+    private List<ChangelogRestore> of(HeldTask held) {
         return replays.values().stream().filter(each -> each.held == held).toList();
     }
 
-    /// How far the stores of a task are; null if that is not known yet.
+    /// Returns a task's restore progress, or null if it is not known yet.
     Filling filling(HeldTask held) {
         long left = 0;
         long all = 0;
-        for (Replay each : of(held)) {
+        for (ChangelogRestore each : of(held)) {
             long lag = lag(each);
             if (lag < 0) return null;
             left += lag;
@@ -163,52 +164,56 @@ final class StoreRestorer implements AutoCloseable {
     }
 
     /// Offsets still to be read; -1 if that is not known.
-    private long lag(Replay replay) {
-        return replay.end == Replay.NEVER ? consumer.lag(replay.changelog) : Math.max(0, replay.end - replay.next);
+    private long lag(ChangelogRestore replay) {
+        return replay.end == ChangelogRestore.NEVER ? consumer.lag(replay.changelog)
+                : Math.max(0, replay.end - replay.next);
     }
 
-    private boolean keepsUp(Replay replay) {
+    private boolean keepsUp(ChangelogRestore replay) {
         long lag = lag(replay);
         return lag >= 0 && lag <= lagAcceptable;
     }
 
-    /// The standby tasks that could run here now. Of the others [#hasCaughtUp] tells when they could.
+    /// Returns the standby tasks within `acceptable.recovery.lag`. [#hasCaughtUp] later reports when the rest are too.
     Set<TaskId> ready() {
         Set<TaskId> ready = new TreeSet<>();
         Set<TaskId> behind = new TreeSet<>();
-        for (Replay each : replays.values()) if (each.isStandby) (keepsUp(each) ? ready : behind).add(each.held.id);
+        for (ChangelogRestore each : replays.values()) {
+            if (each.isStandby) (keepsUp(each) ? ready : behind).add(each.held.id);
+        }
         ready.removeAll(behind);
         isCatchingUp |= !behind.isEmpty();
         return ready;
     }
 
-    /// Whether standby tasks are known to have much to read.
+    /// Whether any standby store is known to lag by more than `acceptable.recovery.lag`.
     boolean isBehind() {
-        for (Replay each : replays.values()) if (each.isStandby && lag(each) > lagAcceptable) return true;
+        for (ChangelogRestore each : replays.values()) if (each.isStandby && lag(each) > lagAcceptable) return true;
         return false;
     }
 
-    /// Whether one of these standby tasks would have more than a moment's reading to do if it were to run now.
+    /// Whether any of these standby tasks lags by more than a few hundred records.
     boolean isBehind(Set<TaskId> coming) {
-        for (Replay each : replays.values()) {
+        for (ChangelogRestore each : replays.values()) {
             if (each.isStandby && coming.contains(each.held.id) && lag(each) > FEW_RECORDS) return true;
         }
         return false;
     }
 
-    /// Whether a task that is to run has no more left to read than one that was handed over.
+    /// Whether an active task's store is almost restored: unfinished, but within `acceptable.recovery.lag`.
     boolean hasTail() {
-        for (Replay each : replays.values()) if (!each.isStandby && !each.isDone() && keepsUp(each)) return true;
+        for (ChangelogRestore each : replays.values()) {
+            if (!each.isStandby && !each.isDone() && keepsUp(each)) return true;
+        }
         return false;
     }
 
-    /// How far the changelogs have been read that are being read now. Any thread may ask.
+    /// Returns the next offset of each changelog that is being read. Callable from any thread.
     Map<TopicPartition, Long> applied() {
         return applied;
     }
 
-    /// Whether the stores of standby tasks have come up to date since this was asked last: now their tasks
-    /// could run here.
+    /// Returns true once each time that all standby tasks have caught up, so that they could become active.
     boolean hasCaughtUp() {
         if (!isCatchingUp || !replays.values().stream().allMatch(each -> !each.isStandby || keepsUp(each))) {
             return false;
@@ -217,54 +222,54 @@ final class StoreRestorer implements AutoCloseable {
         return true;
     }
 
-    /// Whether the stores of a task that is to run are complete.
+    /// Whether all stores of an active task are fully restored.
     boolean isComplete(HeldTask held) {
-        return !held.isAheadOfLog && of(held).stream().allMatch(Replay::isDone);
+        return !held.isAheadOfLog && of(held).stream().allMatch(ChangelogRestore::isDone);
     }
 
-    /// Reads on for a while.
+    /// Polls the changelogs once and applies the records.
     ///
-    /// @return whether records came
+    /// @return whether the poll returned records
     boolean step(Duration timeout) {
         if (replays.isEmpty()) return false;
         askInTime();
         long fromNanos = application.world().clock().nowNanos();
         List<PolledRecords> came = consumer.poll(timeout);
         meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);
-        // The consumer has moved past all that came, so a failure of one store must not cost the others their records.
+        // The consumer's position is past all polled records, so if one store fails, the others must still get theirs.
         Cleanup applying = new Cleanup();
         for (PolledRecords each : came) applying.run(() -> apply(replays.get(each.partition()), each.records()));
         applying.rethrow();
-        for (Replay each : replays.values()) {
+        for (ChangelogRestore each : replays.values()) {
             boolean isEndless = each.isStandby && !each.isSource;
-            // Without a lag the position may have to be looked up first.
+            // While the lag is unknown, position() could block on an offset lookup.
             if (isEndless && consumer.lag(each.changelog) < 0) continue;
             long position = consumer.position(each.changelog);
             each.held.isAheadOfLog |= position < each.next;
             each.held.age.read(each.changelog, position);
-            // Gaps at the end, such as markers of transactions, are passed over without records.
+            // Use the consumer's position, because trailing offsets such as transaction markers yield no records.
             if (!isEndless) each.next = Math.max(each.next, Math.min(each.end, position));
         }
         progress.told(replays.values());
         return !came.isEmpty();
     }
 
-    private void apply(Replay replay, List<ConsumerRecord<byte[], byte[]>> records) {
-        // The consumer goes back where a log was cut. What the store has of the lost records cannot be taken out.
+    private void apply(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records) {
+        // The consumer rewinds after a log truncation. The lost records cannot be removed from the store.
         replay.held.isAheadOfLog |= records.getFirst().offset() < replay.next;
         if (replay.held.isAheadOfLog) return;
         List<ConsumerRecord<byte[], byte[]>> due = records;
         if (records.getLast().offset() >= replay.end) {
             due = new ArrayList<>();
             for (var each : records) if (each.offset() < replay.end) due.add(each);
-            // The rest is read again when it may be.
+            // Records beyond the limit are fetched again when the limit has advanced.
             consumer.seek(replay.changelog, Math.max(replay.end, replay.next));
             consumer.pause(List.of(replay.changelog));
         }
         if (due.isEmpty()) return;
         assert !replay.held.isRunning() : "task " + replay.held.id + " is restored while it runs";
         replay.held.epochs.advance(replay.changelog, due.getLast());
-        // An input may have records without keys, which its table has passed over.
+        // A source topic that serves as the changelog may have records without keys, which the table has skipped.
         replay.held.task.restore(replay.store, due.stream().filter(each -> each.key() != null).toList());
         replay.next = due.getLast().offset() + 1;
         boolean isNoteDue = replay.count / CHECKPOINT_RECORDS != (replay.count + due.size()) / CHECKPOINT_RECORDS;
@@ -279,19 +284,19 @@ final class StoreRestorer implements AutoCloseable {
         }
     }
 
-    private long endKnown(Replay replay) {
+    private long endKnown(ChangelogRestore replay) {
         return replay.next + Math.max(0, consumer.lag(replay.changelog));
     }
 
-    /// Stops reading for a task: it is to run, to change its role, or to go.
+    /// Stops reading a task's changelogs, because the task starts running, changes its role or closes.
     ///
-    /// @param reason what those are told who listen to standby tasks
+    /// @param reason passed to the standby update listener
     void leave(HeldTask held, StandbyUpdateListener.SuspendReason reason) {
-        List<Replay> its = of(held);
+        List<ChangelogRestore> its = of(held);
         if (its.isEmpty()) return;
-        for (Replay each : its) replays.remove(each.changelog);
+        for (ChangelogRestore each : its) replays.remove(each.changelog);
         try {
-            for (Replay each : its) {
+            for (ChangelogRestore each : its) {
                 if (each.isStandby) {
                     standbyListener.onUpdateSuspended(
                             each.changelog, each.store, each.next - 1, endKnown(each), reason);
@@ -302,7 +307,7 @@ final class StoreRestorer implements AutoCloseable {
                 }
             }
         } finally {
-            for (Replay each : its) applied.remove(each.changelog);
+            for (ChangelogRestore each : its) applied.remove(each.changelog);
             consumer.assign(replays.keySet());
         }
     }

@@ -57,7 +57,7 @@ final class StreamsMember implements Assignor {
     }
 
     /// Requests in the next rebalance that all instances of the application shut down.
-    void askForTheEnd() {
+    void requestShutdown() {
         error = ThreadAssignment.SHUT_DOWN;
     }
 

@@ -21,19 +21,19 @@ import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskMigratedException;
 
-/// Makes the work of a thread's tasks permanent. Nothing else does, so that results, stores and
-/// offsets stay in step: first all that the tasks have to say is written, then that they have read, then their stores.
-/// Whoever takes over after a crash reads again what was not committed.
+/// Commits a thread's tasks. All commits go through this class, so that output, offsets and stores stay consistent: it
+/// flushes the output first, then commits the input offsets, and then writes the stores. After a crash, the next owner
+/// reprocesses the uncommitted input.
 final class TaskCommitter {
     private static final long CHECKPOINT_RECORDS = 10_000;
-    /// Between commits during a rebalance. It is more than members take to hear of one by their heartbeats.
+    /// The interval between commits during a rebalance. It exceeds the time for heartbeats to notify all members.
     private static final long REBALANCE_COMMIT_MS = 750;
 
     private final TaskConsumer consumer;
     private final RecordSender sender;
     private final Clock clock;
     private final boolean exactlyOnce;
-    /// Of changelogs written to since the last commit that was taken.
+    /// The last offset of each changelog partition that was written since the last successful commit.
     private final Map<TopicPartition, Long> logged = new HashMap<>();
     /// Since when a rebalance has held commits back; -1 if it has not.
     private long heldSinceMs = -1;
@@ -46,29 +46,28 @@ final class TaskCommitter {
         this.sender = sender;
     }
 
-    /// @param deleted inputs whose topics are gone, for which the group would take no offsets
-    /// @return what was committed; null if the group is just rebalancing and takes no commits: the
-    ///     next call does it
-    /// @throws TaskMigratedException if the group has gone on without this thread
+    /// @param deleted input partitions of deleted topics, whose offsets the coordinator would reject
+    /// @return the committed offsets; null if a rebalance prevents the commit, which the next call then makes up
+    /// @throws TaskMigratedException if this thread has been fenced
     Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks, Set<TopicPartition> deleted) {
         if (consumer.isSettled()) heldSinceMs = -1;
         List<HeldTask> due = new ArrayList<>();
         for (HeldTask each : tasks) {
             if (!each.isRunning()) continue;
-            mustBeWhole(each);
+            throwIfFailed(each);
             followPositions(each, deleted);
             if (each.task.hasProgressed()) due.add(each);
         }
         if (due.isEmpty()) return Map.of();
         if (!isGroupReady()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
-        for (HeldTask each : due) mustBeWhole(each);
+        for (HeldTask each : due) throwIfFailed(each);
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) offsets.putAll(each.task.committable());
         offsets.keySet().removeAll(deleted);
         if (!consumer.isSettled() && !consumer.mayCommit() || !write(offsets)) return null;
-        // An input may be the changelog of a store, which then has it up to here.
+        // An input topic may be a store's changelog. That store then contains it up to the committed offset.
         offsets.forEach((input, next) -> logged.put(input, next.offset() - 1));
         for (HeldTask each : due) {
             each.task.logged(logged);
@@ -79,10 +78,10 @@ final class TaskCommitter {
         return offsets;
     }
 
-    /// A commit fails if its generation ends while it is on its way, and with a transaction of Kafka's producer all
-    /// tasks then restart. So commits wait for the end of a short rebalance, unless results wait for them and a failure
-    /// does no harm. A long rebalance waits for a member that may be gone, and must not stop the tasks that stay here,
-    /// or let their transaction time out.
+    /// Whether to attempt a commit now. A commit fails if its generation ends while it is in flight, and in a
+    /// transaction of Kafka's producer that restarts all tasks. So commits wait out a short rebalance, except in
+    /// transactions that survive the failure. A long rebalance, which may be waiting for a dead member, must not stall
+    /// the remaining tasks or time out their transaction.
     private boolean isGroupReady() {
         if (consumer.isSettled()) return true;
         if (exactlyOnce && sender.survivesRebalances()) return consumer.mayCommit();
@@ -93,14 +92,15 @@ final class TaskCommitter {
         return true;
     }
 
-    /// A processor may have caught the exception, and gone on with a wrong answer or without a result.
-    private static void mustBeWhole(HeldTask held) {
+    /// Rethrows a task's recorded failure. A processor may have swallowed it, and produced wrong or missing output.
+    private static void throwIfFailed(HeldTask held) {
         if (held.task.corruption() != null) throw held.task.corruption();
         if (held.task.failure() != null) throw held.task.failure();
     }
 
-    /// Has the stores write their changes without a commit, as soon as their changelogs have them. Only where nothing
-    /// that was sent is ever taken back: not under exactly-once. Caches keep what they hold, so no result comes early.
+    /// Flushes the changelogs and then writes the stores' pending changes, without committing offsets. Not allowed with
+    /// exactly-once, where changelog records may still be aborted. Caches are not flushed, so no result is emitted
+    /// early.
     void persist(Collection<HeldTask> tasks) {
         assert !exactlyOnce : "the transaction may yet be aborted";
         logged.putAll(sender.flush());
@@ -110,11 +110,11 @@ final class TaskCommitter {
         logged.clear();
     }
 
-    /// Markers of transactions and aborted records count as done, or the group would seem to lag for ever.
-    /// Where the log was cut, the group goes back with the consumer, even if no record has come since.
+    /// Aligns the offsets to commit with the consumer's positions. They skip transaction markers and aborted records,
+    /// which would otherwise show as permanent lag. After a log truncation they move back, even without new records.
     private void followPositions(HeldTask held, Set<TopicPartition> deleted) {
         for (TopicPartition input : held.task.inputs()) {
-            // Without a lag the position may have to be looked up first.
+            // While the lag is unknown, position() could block on an offset lookup.
             if (deleted.contains(input) || consumer.lag(input) < 0) continue;
             long position = consumer.position(input);
             held.task.cutAt(input, position);
@@ -125,11 +125,11 @@ final class TaskCommitter {
         }
     }
 
-    /// Has the program's own stores write down what they have, now and then.
+    /// Checkpoints a task's custom stores once it has processed enough records since the last checkpoint.
     private static void checkpoint(HeldTask task) {
         long count = task.task.meters().processedCount();
-        if (count - task.countThen < CHECKPOINT_RECORDS) return;
-        task.countThen = count;
+        if (count - task.lastCount < CHECKPOINT_RECORDS) return;
+        task.lastCount = count;
         task.task.checkpoint();
     }
 
@@ -142,17 +142,17 @@ final class TaskCommitter {
         } catch (StreamsException judged) {
             throw judged;
         } catch (Refused | Unreachable | KafkaException failure) {
-            if (Refusals.isMigration(failure)) {
+            if (ClientErrors.isMigration(failure)) {
                 // The rebalance has ended meanwhile, and the next poll tells whether the tasks are still here.
                 if (isRebalancing && !exactlyOnce) return false;
                 throw new TaskMigratedException("The group has assigned the tasks of this thread to other members: "
                         + failure.getMessage(), failure);
             }
-            boolean isPassing = Refusals.isCausedBy(failure, RebalanceInProgressException.class)
-                    || Refusals.isCausedBy(failure, UnknownTopicOrPartitionException.class)
-                    || Refusals.isCausedBy(failure, UnknownTopicIdException.class);
-            if (!isPassing && !Refusals.isCausedBy(failure, TimeoutException.class)) throw failure;
-            // Nobody knows whether the transaction stands, so nothing may be added to it.
+            boolean isPassing = ClientErrors.isCausedBy(failure, RebalanceInProgressException.class)
+                    || ClientErrors.isCausedBy(failure, UnknownTopicOrPartitionException.class)
+                    || ClientErrors.isCausedBy(failure, UnknownTopicIdException.class);
+            if (!isPassing && !ClientErrors.isCausedBy(failure, TimeoutException.class)) throw failure;
+            // The outcome of the transaction is unknown, so no more records may be added to it.
             if (exactlyOnce) throw new TaskMigratedException("A commit failed: " + failure.getMessage(), failure);
             if (isPassing) return false;
             throw new TimeoutException("Offsets could not be committed: " + failure.getMessage(), failure);

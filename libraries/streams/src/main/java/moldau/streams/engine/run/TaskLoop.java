@@ -31,7 +31,7 @@ import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.metrics.ThreadSummary;
 import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.engine.task.Cleanup;
-import moldau.streams.engine.task.Surroundings;
+import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
@@ -39,17 +39,17 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One thread of an application, from its start to its end: takes and gives up tasks as the group says, has them do
-/// their [TaskWork] meanwhile, and begins anew after a mishap.
+/// The main loop of a stream thread. It opens and closes tasks as the group assigns them, runs their [TaskWork], and
+/// restarts them after recoverable failures.
 final class TaskLoop implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(TaskLoop.class);
-    /// Programs say "never" with the largest number, which cannot be added to a time.
+    /// The cap for intervals. Applications configure "never" as `Long.MAX_VALUE`, which overflows when added to a time.
     static final long NEVER_MS = Long.MAX_VALUE / 2;
-    /// How long a thread that ends may take for its last commit, or to tell the other instances.
-    private static final long FAREWELL_MS = 10_000;
+    /// How long a stopping thread may take for its final commit, or to request the shutdown of the other instances.
+    private static final long SHUTDOWN_TIMEOUT_MS = 10_000;
 
     private final Application application;
-    private final ThreadWatch watch;
+    private final ThreadListener watch;
     private final String name;
     private final int number;
     private final Settings settings;
@@ -67,21 +67,21 @@ final class TaskLoop implements Runnable {
     private volatile boolean isEnding;
     private volatile boolean leavesGroup;
     /// Null unless the instance is being closed, and hands its tasks over.
-    private volatile Departure departure;
+    private volatile Handover departure;
     private final MoveProgress moves;
     private volatile boolean isPaused;
     private boolean isClosed;
     private volatile boolean isAssigned;
-    /// Whether a failure has cut the last assignment short, so that only another rebalance makes it whole.
-    private boolean isHalfObeyed;
-    /// Whether the open transaction is to be given up before anything else is sent.
+    /// Whether a failure interrupted applying the last assignment, so that another rebalance is needed.
+    private boolean isPartlyApplied;
+    /// Whether the open transaction must be aborted before anything else is sent.
     private boolean mustAbort = true;
-    /// What went wrong in a call from the consumer, to be thrown when it has returned.
+    /// Collects exceptions from rebalance callbacks, which are rethrown when the poll has returned.
     private Cleanup callbacks = new Cleanup();
     private final Outage outage;
-    private final FollowUp followUp = new FollowUp();
+    private final FollowUpRebalance followUp = new FollowUpRebalance();
 
-    TaskLoop(Application application, ThreadWatch watch, String name, int number) {
+    TaskLoop(Application application, ThreadListener watch, String name, int number) {
         this.application = application;
         this.watch = watch;
         this.name = name;
@@ -116,7 +116,7 @@ final class TaskLoop implements Runnable {
 
     @Override
     public void run() {
-        // Even a lambda takes memory, so these are made while there is some.
+        // These lambdas are allocated up front, because they must also run after an OutOfMemoryError.
         AtomicBoolean isReplaced = new AtomicBoolean();
         Runnable abandon = () -> close(false);
         Runnable report = () -> {
@@ -137,7 +137,7 @@ final class TaskLoop implements Runnable {
         }
     }
 
-    /// @return what is to follow on its failure; null if it was told to end
+    /// @return the uncaught exception handler's response if the thread failed; null after a normal shutdown
     private StreamThreadExceptionResponse work() {
         try {
             watch.changed(this, ThreadState.STARTING);
@@ -145,13 +145,13 @@ final class TaskLoop implements Runnable {
             while (!isEnding) turn();
             return null;
         } catch (Throwable thrown) {
-            // Nobody needs to wait for it to come back.
+            // A failed thread does not come back, so the group should not wait for it.
             leavesGroup = true;
-            return watch.failed(this, Refusals.forProgram(thrown));
+            return watch.failed(this, ClientErrors.forProgram(thrown));
         }
     }
 
-    /// @return whether another thread is to take its place
+    /// Shuts the thread down, and returns whether a new thread should replace it.
     private boolean endAfter(StreamThreadExceptionResponse response) {
         boolean isReplaced = response == StreamThreadExceptionResponse.REPLACE_THREAD;
         isEnding = true;
@@ -169,21 +169,21 @@ final class TaskLoop implements Runnable {
         sender = new RecordSender(clients.producer(name, number, application.directory().processId()),
                 config.productionExceptionHandler(), config.exactlyOnce());
         restorer = new StoreRestorer(application, clients.restoreConsumer(name), name, meters);
-        tasks = new Tasks(application, consumer, sender, restorer, new Surroundings(
+        tasks = new Tasks(application, consumer, sender, restorer, new TaskEnvironment(
                 config, null, memory.cache(), application.directory().path().toFile(), application.globals().stores(),
                 application.metrics()), meters);
         work = new TaskWork(application, watch, consumer, sender, restorer, tasks, memory, meters);
         consumer.subscribe(application.inputs(), new Rebalances(), member);
     }
 
-    /// What the group takes from this thread and gives to it.
+    /// The rebalance listener of the thread's main consumer.
     private final class Rebalances implements RebalanceListener {
         @Override
         public void revoked(Collection<TopicPartition> partitions) {
             if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_REVOKED);
             member.dropInputs(partitions::contains);
-            callbacks.run(() -> letGo(partitions));
+            callbacks.run(() -> releaseRevoked(partitions));
         }
 
         @Override
@@ -191,11 +191,11 @@ final class TaskLoop implements Runnable {
             if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_ASSIGNED);
             member.dropInputs(Predicate.not(consumer.assignment()::contains));
-            // They wait for their tasks, which say where to begin. Until then the consumer is not to choose.
+            // New partitions stay paused until their tasks seek. The dummy position prevents an automatic offset reset.
             consumer.pause(partitions);
             for (TopicPartition each : partitions) consumer.seek(each, 0);
-            if (!callbacks.hasFailed()) callbacks.run(() -> letGo(List.of()));
-            callbacks.run(TaskLoop.this::obey);
+            if (!callbacks.hasFailed()) callbacks.run(() -> releaseRevoked(List.of()));
+            callbacks.run(TaskLoop.this::applyAssignment);
         }
 
         @Override
@@ -206,8 +206,8 @@ final class TaskLoop implements Runnable {
         }
     }
 
-    /// Commits, and gives up the tasks that the last assignment does not have.
-    private void letGo(Collection<TopicPartition> revoked) {
+    /// Commits and releases the tasks that the last assignment has revoked.
+    private void releaseRevoked(Collection<TopicPartition> revoked) {
         if (tasks.wouldLoseWork(member.active())) commitRevoked(revoked);
         try {
             if (work.closeProcessors(member.active())) commitRevoked(revoked);
@@ -227,15 +227,15 @@ final class TaskLoop implements Runnable {
         }
     }
 
-    /// Those of the partitions whose topics do not exist any more.
+    /// Returns the partitions whose topics no longer exist.
     private Set<TopicPartition> deleted(Collection<TopicPartition> partitions) {
         if (partitions.isEmpty()) return Set.of();
         Set<String> existing = application.topics().partitions().keySet();
         return partitions.stream().filter(each -> !existing.contains(each.topic())).collect(Collectors.toSet());
     }
 
-    private void obey() {
-        isHalfObeyed = true;
+    private void applyAssignment() {
+        isPartlyApplied = true;
         ThreadAssignment assignment = member.assignment();
         switch (assignment.error()) {
             case ThreadAssignment.NONE -> { }
@@ -253,10 +253,10 @@ final class TaskLoop implements Runnable {
         watch.isMember(this, consumer.membership().memberId());
         isAssigned = true;
         application.learnCounts();
-        isHalfObeyed = false;
+        isPartlyApplied = false;
     }
 
-    /// Closes all tasks without a commit. Whoever gets them does again what they did since the last one.
+    /// Closes all tasks without committing. Their next owner reprocesses the input since the last commit.
     private void dropTasks() {
         isAssigned = false;
         mustAbort = true;
@@ -270,20 +270,20 @@ final class TaskLoop implements Runnable {
             outage.end();
         } catch (TaskMigratedException gone) {
             LOG.warn("{} restarts its tasks: {}", name, gone.getMessage());
-            beginAnew();
+            restartTasks();
         } catch (TaskCorruptedException corrupted) {
             LOG.warn("{} rebuilds the state of {}", name, corrupted.corruptedTasks());
             revive(corrupted.corruptedTasks());
         } catch (TimeoutException | Unreachable silent) {
-            // Without tasks it waits for the cluster however long that takes.
+            // A thread without tasks waits for the cluster indefinitely.
             if (tasks.all().isEmpty()) outage.end();
             boolean isOver = !outage.allowsRetry(beganMs) && !tasks.all().isEmpty();
             if (isOver || Thread.currentThread().isInterrupted()) throw silent;
             LOG.warn("{} tries again: {}", name, silent.getMessage());
-            // It may have kept tasks that the group has taken away.
-            if (tasks.isUpsetBy(member.active())) beginAnew();
-            else if (isHalfObeyed) consumer.rejoin();
-            isHalfObeyed = false;
+            // The failure may have left the thread with tasks that the group has revoked.
+            if (tasks.isAffectedBy(member.active())) restartTasks();
+            else if (isPartlyApplied) consumer.rejoin();
+            isPartlyApplied = false;
         } catch (RuntimeException failure) {
             if (!tasks.hasCorruptStore()) throw failure;
             LOG.debug("{} failed because of a corrupt store", name, failure);
@@ -291,16 +291,16 @@ final class TaskLoop implements Runnable {
         if (tasks.hasCorruptStore()) revive(Set.of());
     }
 
-    /// As [Tasks#revive].
+    /// Closes corrupted tasks so that they are reopened, and schedules an abort of the open transaction.
     private void revive(Set<TaskId> corrupted) {
         mustAbort = true;
         watch.changed(this, ThreadState.PARTITIONS_ASSIGNED);
         tasks.revive(corrupted);
         // The failure may have kept the thread from giving up tasks in a rebalance.
-        if (!tasks.isAssigned(member.active())) beginAnew();
+        if (!tasks.isAssigned(member.active())) restartTasks();
     }
 
-    private void beginAnew() {
+    private void restartTasks() {
         dropTasks();
         consumer.rejoin();
     }
@@ -324,7 +324,7 @@ final class TaskLoop implements Runnable {
         receive(isRestoring ? Duration.ZERO : isResting ? TaskWork.BESIDE : work.patience(isPaused));
         if (isEnding) return;
         abortIfDue();
-        // Another thread may resume the instance meanwhile, and no changelog is read before its store is checked.
+        // Read the flag once. A concurrent resume() must not let a changelog be read before its store is checked.
         boolean staysPaused = isPaused;
         if (tasks.isWaiting()) tasks.open();
         tasks.followPause(staysPaused);
@@ -333,17 +333,19 @@ final class TaskLoop implements Runnable {
         if (!isPaused && !isResting) work.process();
         work.regulate();
         work.commitInTime();
-        if (followUp.isDue(clock.wallMs(), watch::haveCopiesCaughtUp) || member.haveTopicsChanged()) consumer.rejoin();
+        if (followUp.isDue(clock.wallMs(), watch::haveStandbysCaughtUp) || member.haveTopicsChanged()) {
+            consumer.rejoin();
+        }
         sender.takeDropped().forEach(tasks::countDropped);
         sender.check();
         tasks.watchChangelogs();
         summary.logIfDue(clock.nowMs());
     }
 
-    /// @return whether the tasks are to process records meanwhile
+    /// Advances the handover, and returns whether the tasks should keep processing records.
     private boolean depart() {
         if (departure.isAwaited() && moves.hasAdvanced(clock.nowMs())) departure.progressed(clock.nowMs());
-        Departure.Next next = departure.next(clock.nowMs(), consumer.isSettled());
+        Handover.Next next = departure.next(clock.nowMs(), consumer.isSettled());
         switch (next) {
             case WORK, REST -> { }
             case ASK -> {
@@ -364,7 +366,7 @@ final class TaskLoop implements Runnable {
                 end(false);
             }
         }
-        return next == Departure.Next.WORK;
+        return next == Handover.Next.WORK;
     }
 
     private void abortIfDue() {
@@ -380,29 +382,29 @@ final class TaskLoop implements Runnable {
         failed.rethrow();
     }
 
-    /// Commits as soon as the group is through with a rebalance, if there is one.
+    /// Makes the final commit, waiting for a rebalance to complete if necessary.
     private void commitAtTheEnd() {
-        long untilMs = clock.nowMs() + FAREWELL_MS;
+        long untilMs = clock.nowMs() + SHUTDOWN_TIMEOUT_MS;
         while (!work.commit(Set.of())) {
             if (clock.nowMs() > untilMs) throw new TimeoutException("The group is still rebalancing");
             receive(Duration.ofMillis(10));
         }
     }
 
-    /// Ends the loop, soon. Callable from any thread, as are the methods up to [#pause].
+    /// Requests that the thread stop. Callable from any thread, as are the methods up to [#pause].
     ///
-    /// @param leavesGroup whether others are to have the tasks at once, rather than when this instance
-    ///     does not come back within `session.timeout.ms`
+    /// @param leavesGroup whether to leave the group, so that the tasks are reassigned immediately instead of after
+    ///     `session.timeout.ms`
     void end(boolean leavesGroup) {
         if (leavesGroup) this.leavesGroup = true;
         isEnding = true;
         if (consumer != null) consumer.wakeup();
     }
 
-    /// As [#end], when its [Departure] is over.
+    /// Requests that the thread hand its tasks over to other instances, and then stop.
     void handOver(long patienceMs, long limitMs, boolean leavesGroup) {
         if (leavesGroup) this.leavesGroup = true;
-        departure = new Departure(clock.nowMs(), patienceMs, limitMs);
+        departure = new Handover(clock.nowMs(), patienceMs, limitMs);
         if (consumer != null) consumer.wakeup();
     }
 
@@ -410,32 +412,33 @@ final class TaskLoop implements Runnable {
         return isEnding;
     }
 
-    /// @return false if it has not ended within this time
+    /// @return false if the thread has not stopped within the timeout
     boolean awaitEnd(long timeoutMs) throws InterruptedException {
         return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
-    /// Whether it has an assignment, and has opened all active tasks of it.
+    /// Whether the thread has an assignment, and all its active tasks are running.
     boolean hasOpenedItsTasks() {
         return isAssigned && shown().stream().noneMatch(OpenTask::isRestoring);
     }
 
-    /// Whether it knows that the group has no other instance.
+    /// Whether the thread knows that the group has no other instance.
     boolean isAlone() {
         return member.isAlone();
     }
 
-    /// Whether there is somebody to hand tasks over to. The broker of a streams group moves them at once.
+    /// Whether a handover is possible. It needs another instance and a classic group, because the broker of a streams
+    /// group moves tasks immediately.
     boolean mayHandOver() {
         return !member.isAlone() && !member.isInStreamsGroup();
     }
 
-    /// How far changelogs have been read that are being read now.
+    /// Returns the next offset of each changelog that the thread is reading.
     Map<TopicPartition, Long> applied() {
         return restorer == null ? Map.of() : restorer.applied();
     }
 
-    /// Adds what its clients count.
+    /// Adds the metrics of the thread's consumers and producer.
     void addClientMetrics(Map<MetricName, Metric> all) {
         if (consumer != null) all.putAll(consumer.metrics());
         if (restorer != null) all.putAll(restorer.metrics());
@@ -459,16 +462,16 @@ final class TaskLoop implements Runnable {
         this.isPaused = isPaused;
     }
 
-    /// Asks all instances of the application to end, by the group: it hears of it with the next rebalance.
+    /// Triggers a rebalance that tells all instances of the application to shut down.
     private void endApplication() {
         if (tasks == null) return;
         quietly("close its tasks", this::dropTasks);
         isClosed = true;
         quietly("ask the other instances to shut down", () -> {
-            member.askForTheEnd();
+            member.requestShutdown();
             consumer.pause(consumer.assignment());
             consumer.rejoin();
-            long untilMs = clock.nowMs() + FAREWELL_MS;
+            long untilMs = clock.nowMs() + SHUTDOWN_TIMEOUT_MS;
             while (member.assignment().error() != ThreadAssignment.SHUT_DOWN && clock.nowMs() < untilMs) {
                 consumer.poll(Duration.ofMillis(settings.get(StreamsSettings.POLL_MS)));
             }
@@ -501,16 +504,16 @@ final class TaskLoop implements Runnable {
         }
         ConsumerGroupMetadata membership = consumer.membership();
         consumer.close();
-        // A static member does not leave by itself.
+        // A static member does not leave the group on close, so it is removed explicitly.
         if (membership.groupInstanceId().isPresent() && !membership.memberId().isEmpty()) {
             application.admin().groups().remove(application.id(), List.of(membership.memberId()));
         }
         watch.isMember(this, null);
     }
 
-    /// Takes a step of ending, which nothing that is thrown may keep the next one from.
+    /// Runs a shutdown step and only logs its failure, so that the following steps still run.
     ///
-    /// @return whether it worked
+    /// @return whether the step succeeded
     private boolean quietly(String what, Runnable step) {
         try {
             step.run();

@@ -35,7 +35,7 @@ final class TaskWork {
     private static final long PERSIST_BYTES = 8 << 20;
 
     private final Application application;
-    private final ThreadWatch watch;
+    private final ThreadListener watch;
     private final TaskConsumer consumer;
     private final RecordSender sender;
     private final StoreRestorer restorer;
@@ -56,7 +56,7 @@ final class TaskWork {
     private long sentAtMs;
     private int polledCount;
 
-    TaskWork(Application application, ThreadWatch watch, TaskConsumer consumer, RecordSender sender,
+    TaskWork(Application application, ThreadListener watch, TaskConsumer consumer, RecordSender sender,
             StoreRestorer restorer, Tasks tasks, ThreadMemory memory, ThreadMeters meters) {
         this.application = application;
         this.watch = watch;
@@ -151,14 +151,14 @@ final class TaskWork {
         }
         if (nowMs >= moveReportAtMs) {
             moveReportAtMs = nowMs + MOVE_REPORT_MS;
-            tasks.tellMoves(coming);
+            tasks.reportMoves(coming);
         }
         tasks.startComplete(isPaused);
         if (!isUrgent) {
             restoreReportAtMs = nowMs + RESTORE_REPORT_MS;
         } else if (nowMs >= restoreReportAtMs) {
             restoreReportAtMs = nowMs + RESTORE_REPORT_MS;
-            tasks.tellFilling();
+            tasks.publishRestoreProgress();
         }
     }
 
@@ -274,7 +274,7 @@ final class TaskWork {
     /// @return whether they wrote anything as they closed, which needs one more commit
     boolean closeProcessors(Map<TaskId, Set<TopicPartition>> staying) {
         long atFirst = sender.sentCount();
-        for (HeldTask each : tasks.upsetBy(staying).toList()) {
+        for (HeldTask each : tasks.affectedBy(staying).toList()) {
             long before = sender.sentCount();
             each.task.closeProcessors();
             if (sender.sentCount() > before) each.task.progressed();

@@ -26,7 +26,7 @@ import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.Pace;
 import moldau.streams.engine.task.StreamTask;
-import moldau.streams.engine.task.Surroundings;
+import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.ProcessorStateException;
@@ -37,10 +37,10 @@ import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The tasks of one thread, from the moment the group gives them to it until it takes them away.
+/// Manages the tasks of one stream thread, from assignment to revocation.
 ///
-/// What the group has said is followed in two steps. [#assign] lets go, at once and without asking the cluster.
-/// [#open] takes up; it may have to wait for another thread or the cluster, and is repeated until it is through.
+/// An assignment is applied in two steps. [#assign] releases revoked tasks immediately, without contacting the cluster.
+/// [#open] opens the new ones; it may have to wait for another thread or the cluster, and is repeated until it is done.
 final class Tasks {
     private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
 
@@ -52,22 +52,22 @@ final class Tasks {
     private final StateChecks checks;
     private final ChangelogWatch changelogWatch;
     private final Rebuilds rebuilds = new Rebuilds();
-    private final Surroundings around;
+    private final TaskEnvironment around;
     private final ThreadMeters meters;
     private final Map<TaskId, HeldTask> held = new TreeMap<>();
     private final Map<TopicPartition, HeldTask> readers = new HashMap<>();
-    /// What the thread is to have, with the inputs.
+    /// The assigned active and standby tasks, with their input partitions.
     private Map<TaskId, Set<TopicPartition>> active = Map.of();
     private Map<TaskId, Set<TopicPartition>> standby = Map.of();
     /// Whether [#open] has something to do.
     private boolean isWaiting;
-    /// Those that wait for a snapshot.
+    /// The tasks that are waiting for a snapshot.
     private final Set<TaskId> fetching = new HashSet<>();
     private volatile List<OpenTask> shown = List.of();
 
-    /// @param around what the tasks of the thread have in common; each gets an output of its own
+    /// @param around the environment that the thread's tasks share; each task gets its own output
     Tasks(Application application, TaskConsumer consumer, RecordSender sender, StoreRestorer restorer,
-            Surroundings around, ThreadMeters meters) {
+            TaskEnvironment around, ThreadMeters meters) {
         this.application = application;
         this.consumer = consumer;
         this.sender = sender;
@@ -92,13 +92,14 @@ final class Tasks {
         return isWaiting;
     }
 
-    /// As above, but for copies on standby that wait for a snapshot: that may take long, and holds nothing up.
+    /// Whether tasks are waiting to be opened, not counting standby tasks that wait for a snapshot. That can take long,
+    /// and does not delay processing.
     boolean isWaitingToRun() {
         return isWaiting && (fetching.isEmpty() || !held.keySet().containsAll(active.keySet())
                 || held.values().stream().anyMatch(each -> !each.isPrepared));
     }
 
-    /// Whether a task that is to run waits for its stores.
+    /// Whether any active task is still restoring.
     boolean isRestoring() {
         for (HeldTask each : held.values()) if (each.stage == Stage.RESTORING) return true;
         return false;
@@ -110,14 +111,14 @@ final class Tasks {
         return false;
     }
 
-    /// What changes of stores take of the heap while they wait to be written.
+    /// Returns the heap size of the store changes that have not been written yet.
     long uncommittedBytes() {
         long bytes = 0;
         for (HeldTask each : held.values()) bytes += each.task.uncommittedBytes();
         return bytes;
     }
 
-    /// What is here, for the group's leader.
+    /// Returns the changelog offset sums of all local task state, for the group's assignor.
     Map<TaskId, Long> offsetSums() {
         Map<TaskId, Long> sums = application.idleState().offsetSums();
         for (HeldTask each : held.values()) {
@@ -133,25 +134,24 @@ final class Tasks {
         return sum;
     }
 
-    /// Whether a running task is to go, to rest or to read other partitions.
-    boolean isUpsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
-        return upsetBy(newActive).findAny().isPresent();
+    /// Whether the new assignment revokes a running task, makes it a standby or changes its input partitions.
+    boolean isAffectedBy(Map<TaskId, Set<TopicPartition>> newActive) {
+        return affectedBy(newActive).findAny().isPresent();
     }
 
-    /// Whether one of those has work that is not committed.
+    /// Whether a running task that the new assignment revokes or changes has uncommitted work.
     boolean wouldLoseWork(Map<TaskId, Set<TopicPartition>> newActive) {
-        return upsetBy(newActive).anyMatch(each -> each.task.hasProgressed());
+        return affectedBy(newActive).anyMatch(each -> each.task.hasProgressed());
     }
 
-    Stream<HeldTask> upsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
+    Stream<HeldTask> affectedBy(Map<TaskId, Set<TopicPartition>> newActive) {
         return held.values().stream()
                 .filter(each -> each.isRunning() && !each.task.inputs().equals(newActive.get(each.id)));
     }
 
-    /// Lets go of all that the thread is not to have any more. What running tasks did has been committed, if they
-    /// are concerned.
+    /// Records a new assignment and releases the revoked tasks. The affected running tasks must have been committed.
     void assign(Map<TaskId, Set<TopicPartition>> newActive, Map<TaskId, Set<TopicPartition>> newStandby) {
-        changelogWatch.beforeStop(upsetBy(newActive).toList());
+        changelogWatch.beforeStop(affectedBy(newActive).toList());
         active = new TreeMap<>(newActive);
         standby = new TreeMap<>(newStandby);
         standby.keySet().removeAll(active.keySet());
@@ -161,13 +161,13 @@ final class Tasks {
         application.snapshots().want(this, wanted);
         for (HeldTask each : List.copyOf(held.values())) {
             boolean isActive = active.containsKey(each.id);
-            // Inputs change when a topic comes or goes that a pattern matches.
+            // A task's inputs change when a topic that matches a source pattern is created or deleted.
             boolean hasOtherInputs = !each.task.inputs().equals((isActive ? active : standby).get(each.id));
             if (hasOtherInputs && isActive && each.stage != Stage.STANDBY) {
                 prepareAgain(each, Stage.RESTORING, SuspendReason.MIGRATED);
                 each.replaceInputs(active.get(each.id));
             } else if (hasOtherInputs || !isActive && application.snapshots().isBrokenOff(each.id)) {
-                // A standby task whose snapshot has broken off is opened anew, since its source may be back.
+                // A standby task with an interrupted snapshot download is reopened, because the source may be back.
                 if (each.isRunning() || !active.isEmpty()) each.task.files().values().forEach(StoreFiles::hurry);
                 close(each, true);
             } else if (isActive == (each.stage == Stage.STANDBY)) {
@@ -177,8 +177,8 @@ final class Tasks {
         show();
     }
 
-    /// The stores stay open when a standby task is to run, or an active one to stand by or to read other partitions.
-    /// Stores in memory would otherwise lose their content.
+    /// Recycles a task that changes between standby and active, or gets other input partitions. Its stores stay open,
+    /// because in-memory stores would otherwise lose their contents.
     private void prepareAgain(HeldTask task, Stage next, SuspendReason reason) {
         restorer.leave(task, reason);
         if (task.isRunning()) task.task.rest();
@@ -189,7 +189,7 @@ final class Tasks {
         readers.values().removeIf(each -> each == task);
     }
 
-    /// Opens the tasks that are missing, and has their changelogs read.
+    /// Opens the assigned tasks that are not open yet, and starts restoring them.
     void open() {
         TopologyPlan plan = application.planFor(active, standby);
         fetching.clear();
@@ -253,7 +253,7 @@ final class Tasks {
         application.idleState().taken(id);
     }
 
-    /// @throws TaskAssignmentException if the task is of another topology than this instance runs
+    /// @throws TaskAssignmentException if the task does not match this instance's topology
     private SubTopology subTopology(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs) {
         SubTopology sub =
                 plan.subTopologies().stream().filter(each -> each.id() == id.subtopology()).findAny().orElse(null);
@@ -265,7 +265,7 @@ final class Tasks {
                 + " you start the new topology, or give it another application.id.");
     }
 
-    /// By store.
+    /// Returns a task's changelog partitions by store name.
     private static Map<String, TopicPartition> changelogs(SubTopology sub, TaskId id, Set<TopicPartition> inputs) {
         Map<String, TopicPartition> all = new HashMap<>();
         sub.changelogs().forEach((store, topic) -> {
@@ -300,8 +300,8 @@ final class Tasks {
         }
     }
 
-    /// Lets the stores age whose changelogs are not read during a pause. After it, closes the tasks whose stores cannot
-    /// catch up any more, so that those stores are restored from the beginning.
+    /// Tracks the age of standby and restoring stores while the instance is paused. On resume, closes the tasks whose
+    /// stores can no longer catch up, so that they are restored from the beginning.
     void followPause(boolean isPaused) {
         List<HeldTask> resumed = new ArrayList<>();
         for (HeldTask each : held.values()) {
@@ -326,18 +326,18 @@ final class Tasks {
         return tasks.stream().filter(each -> !others.contains(each.id)).toList();
     }
 
-    /// Notes with the group how far the stores are of tasks that wait for them.
-    void tellFilling() {
+    /// Publishes the restore progress of active tasks in the metadata of an offset commit.
+    void publishRestoreProgress() {
         if (!consumer.isSettled()) return;
         for (HeldTask each : held.values()) {
             if (each.stage != Stage.RESTORING || !each.isPrepared) continue;
-            each.hasToldFilling = true;
+            each.hasPublishedProgress = true;
             consumer.commitAsync(each.task.told(restorer.filling(each), application.world().clock().wallMs()));
         }
     }
 
-    /// Has it noted how far the stores are of standby tasks that are to run here.
-    void tellMoves(Set<TaskId> coming) {
+    /// Reports the progress of the standby tasks that are warming up to become active here.
+    void reportMoves(Set<TaskId> coming) {
         for (HeldTask each : held.values()) {
             if (each.stage != Stage.STANDBY || !each.isPrepared || each.task.changelogs().isEmpty()) continue;
             Filling filling = coming.contains(each.id) ? restorer.filling(each) : null;
@@ -346,7 +346,7 @@ final class Tasks {
         }
     }
 
-    /// Tells that all standby tasks whose changelogs are being read have caught up.
+    /// Notifies the snapshot exchange that all standby tasks that are reading changelogs have caught up.
     void standbysCaughtUp() {
         for (HeldTask each : held.values()) {
             if (each.stage == Stage.STANDBY && each.isPrepared) application.snapshots().caughtUp(each.id);
@@ -357,9 +357,9 @@ final class Tasks {
         return task.task.changelogs().stream().map(StreamTask.ChangelogState::changelog).sorted().toList().getFirst();
     }
 
-    /// Starts the tasks whose stores are complete.
+    /// Starts the active tasks whose stores are fully restored.
     ///
-    /// @param isPaused then only those start that have no stores to fill
+    /// @param isPaused if true, only tasks without changelogs start
     void startComplete(boolean isPaused) {
         for (HeldTask each : held.values()) {
             if (each.stage != Stage.RESTORING || !each.isPrepared) continue;
@@ -368,14 +368,14 @@ final class Tasks {
     }
 
     private void start(HeldTask task) {
-        if (task.hasToldFilling) tellFilled(task);
-        task.hasToldFilling = false;
+        if (task.hasPublishedProgress) clearRestoreProgress(task);
+        task.hasPublishedProgress = false;
         restorer.leave(task, SuspendReason.PROMOTED);
-        // If the thread has to drop the task, what was restored need not be read again.
+        // Checkpoint now, so that the restoration need not be repeated if the task is later closed dirty.
         task.task.checkpoint();
         task.age.caughtUp();
         application.snapshots().caughtUp(task.id);
-        // From here on its stores may have what is not committed: processors write to them as they are made.
+        // From here on the stores may hold uncommitted data, because processors can write to them in init().
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
         for (StreamTask.ChangelogState each : task.task.changelogs()) {
             if (!each.isSource()) sender.continues(task.id, each.changelog(), each.lastOffset());
@@ -389,9 +389,11 @@ final class Tasks {
         LOG.info("Task {} runs", task.id);
     }
 
-    /// The notes of [#tellFilling] are commits of the offsets at which the task begins. A transaction commits through
-    /// the producer, and a note that arrived after it would take its offsets back. So the task waits for all of them.
-    private void tellFilled(HeldTask task) {
+    /// Clears the published restore progress. [#publishRestoreProgress] commits the task's start offsets
+    /// asynchronously, and such
+    /// a commit could overwrite the offsets of a later transaction. With exactly-once this call therefore waits for
+    /// them.
+    private void clearRestoreProgress(HeldTask task) {
         Map<TopicPartition, OffsetAndMetadata> offsets = task.task.told(null, 0);
         if (!application.config().exactlyOnce()) {
             consumer.commitAsync(offsets);
@@ -400,12 +402,12 @@ final class Tasks {
         try {
             consumer.commit(offsets);
         } catch (Refused | KafkaException refused) {
-            if (Refusals.isCausedBy(refused, TimeoutException.class)) throw refused;
+            if (ClientErrors.isCausedBy(refused, TimeoutException.class)) throw refused;
             LOG.debug("Task {} may seem to be restoring until its first commit: {}", task.id, refused.getMessage());
         }
     }
 
-    /// Whether a store on disk that the program brings has a changelog. Such a store writes before the commit.
+    /// Whether the task has a custom persistent store with a changelog. Such a store writes to disk before the commit.
     private static boolean hasOwnLoggedStore(HeldTask held) {
         return held.task.changelogs().stream().map(StreamTask.ChangelogState::store).anyMatch(
                 each -> held.task.stateStores().get(each).persistent() && !held.task.files().containsKey(each));
@@ -425,7 +427,7 @@ final class Tasks {
     }
 
     private void close(HeldTask task, boolean isCommitted) {
-        // The stores of a task that does not run have what their changelogs say.
+        // A standby or restoring task is always clean, because its stores contain only changelog data.
         boolean isClean = isCommitted || !task.isRunning();
         held.remove(task.id);
         application.moves().arrived(task.id);
@@ -439,7 +441,7 @@ final class Tasks {
         });
         cleanup.run(() -> task.task.close(isClean));
         boolean isInDoubt = cleanup.hasFailed() || !isClean && !task.task.hasOnlyCommitted();
-        // Under exactly-once, changes that were never committed must not be found again.
+        // With exactly-once, state that may contain uncommitted changes must be deleted.
         if (application.config().exactlyOnce() && isInDoubt) cleanup.run(() -> deleteState(task.id));
         else cleanup.run(() -> application.directory().markClean(task.id));
         application.directory().used(task.id, 0);
@@ -452,7 +454,7 @@ final class Tasks {
         application.directory().wipe(task);
     }
 
-    /// Closes a task and deletes its state, which is then made anew from the changelogs.
+    /// Closes a task and deletes its state, which is then restored from the changelogs.
     private void wipe(HeldTask task) {
         close(task, false);
         if (!application.directory().lock(task.id, this)) return;
@@ -463,14 +465,14 @@ final class Tasks {
         }
     }
 
-    /// Closes a task and deletes the stores that changelogs can restore. Nothing would bring the others back.
+    /// Closes a task and deletes its stores that have changelogs. The others are kept, because they cannot be restored.
     private void wipeLoggedStores(HeldTask task) {
         task.task.changelogs().forEach(each -> task.task.distrust(each.store()));
         isWaiting = true;
         close(task, false);
     }
 
-    /// Has the state made anew of tasks whose changelogs were cut while they were read. Running tasks go on.
+    /// Rebuilds the tasks whose changelogs were truncated while being read. Running tasks are not affected.
     void wipeThoseAheadOfLogs() {
         for (HeldTask each : held.values().stream().filter(it -> it.isAheadOfLog).toList()) {
             LOG.warn("The state of task {} has records that its changelog has lost, and is rebuilt", each.id);
@@ -483,26 +485,26 @@ final class Tasks {
         changelogWatch.tick(held.values());
     }
 
-    /// As [InputStart#recover].
+    /// Resets the input partitions whose offsets are invalid.
     void recover(InvalidOffsetException invalid) {
         inputStart.recover(application.lastPlan(), invalid);
     }
 
-    /// Whether a store is known to be corrupt that can be restored.
+    /// Whether any task has a corrupt store that its changelog can restore.
     boolean hasCorruptStore() {
         for (HeldTask each : held.values()) if (each.task.corruption() != null) return true;
         return false;
     }
 
-    /// Whether these are the tasks that the thread is to run, as far as it has been told by [#assign].
+    /// Whether these are the active tasks of the last call to [#assign].
     boolean isAssigned(Map<TaskId, Set<TopicPartition>> tasks) {
         return active.equals(tasks);
     }
 
-    /// Drops tasks whose state is not what it should be, to open them anew. Under exactly-once all that run go with
-    /// them, for one transaction has what they all did.
+    /// Closes corrupted or failed tasks, so that they are reopened. With exactly-once all running tasks are closed too,
+    /// because they share one transaction.
     ///
-    /// @param corrupted tasks that lose all stores with a changelog. Others lose only the stores that are corrupt
+    /// @param corrupted the tasks whose logged stores are all deleted. Other tasks lose only their corrupt stores
     void revive(Set<TaskId> corrupted) {
         isWaiting = true;
         changelogWatch.beforeStop(without(List.copyOf(held.values()), corrupted));
@@ -519,12 +521,12 @@ final class Tasks {
         rebuilds.note(task.id, task.task.corruption(), application.world().clock().nowMs());
     }
 
-    /// Counts a record that a task has lost on its way out, if the task is still here.
+    /// Counts a failed send that the handler skipped as a dropped record, if the thread still has the task.
     void countDropped(TaskId id) {
         if (held.containsKey(id)) held.get(id).task.meters().dropped();
     }
 
-    /// Shows other threads what is here now, and what is about to be.
+    /// Publishes the open tasks, and the active tasks that are yet to be opened, for other threads to read.
     private void show() {
         List<OpenTask> all = new ArrayList<>();
         for (HeldTask each : held.values()) {
@@ -539,7 +541,7 @@ final class Tasks {
         shown = List.copyOf(all);
     }
 
-    /// What is here, for any thread.
+    /// Returns the last published list of tasks. Callable from any thread.
     List<OpenTask> shown() {
         return shown;
     }

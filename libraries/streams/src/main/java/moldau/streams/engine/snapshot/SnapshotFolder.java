@@ -22,13 +22,13 @@ import moldau.streams.processor.TaskId;
 /// Snapshots in the state directory of an application, and how they become the stores of a task.
 ///
 /// ```
-/// moldau-snapshots/out-<n>/    one that is being sent
-/// moldau-snapshots/<task>/     one that is coming, or has broken off
+/// moldau-snapshots/out-<n>/    an outgoing snapshot
+/// moldau-snapshots/<task>/     a download that is in progress or was interrupted
 /// <task>/moldau-unsynced       names the stores whose files may not have reached the disk yet
 /// ```
 ///
-/// A task need not wait until gigabytes are on the disk for good. If the process ends before they are, the next one
-/// cannot know whether the power went with it, and deletes those stores.
+/// A task starts without waiting for its installed snapshot to be synced. If the process ends before the sync, the next
+/// one cannot rule out a power failure, and deletes those stores.
 public final class SnapshotFolder {
     public static final String NAME = "moldau-snapshots";
 
@@ -49,7 +49,7 @@ public final class SnapshotFolder {
         return state.resolve(task.toString());
     }
 
-    /// Deletes what the process before has left half done, but for snapshots that may be gone on with.
+    /// Deletes the previous process's outgoing snapshots and unsynced stores. Partial downloads are kept for resuming.
     public void recover(List<TaskId> tasks) throws IOException {
         deleteIf(each -> each.getFileName().toString().startsWith(OUTGOING) || each.toString().endsWith(Trees.GOING));
         for (TaskId task : tasks) {
@@ -63,9 +63,9 @@ public final class SnapshotFolder {
         }
     }
 
-    /// Deletes snapshots that have broken off and that nobody goes on with.
+    /// Deletes the partial downloads that will not be resumed.
     ///
-    /// @param isWanted of the names of tasks
+    /// @param isWanted tests whether a task, given by its name, still needs its download
     public void deleteUnwanted(Predicate<String> isWanted) throws IOException {
         deleteIf(each -> !each.getFileName().toString().startsWith(OUTGOING)
                 && !isWanted.test(each.getFileName().toString()));
@@ -82,7 +82,7 @@ public final class SnapshotFolder {
         }
     }
 
-    /// A name that is new.
+    /// Returns an unused path for an outgoing snapshot.
     Path outgoing() {
         return path.resolve(OUTGOING + made.incrementAndGet());
     }
@@ -91,7 +91,7 @@ public final class SnapshotFolder {
         return path.resolve(task.toString());
     }
 
-    /// Deletes from a snapshot that has broken off what is not part of this one.
+    /// Deletes the files of an earlier partial download that are not part of this offer.
     static void keepOnly(SnapshotOffer offer, Path directory) throws IOException {
         keepOnly(offer.files().stream().map(each -> directory.resolve(each.path())).toList(),
                 Files.createDirectories(directory));
@@ -104,7 +104,7 @@ public final class SnapshotFolder {
         }
     }
 
-    /// Makes snapshots of stores in a directory that is laid out as that of their task.
+    /// Snapshots a task's stores into a directory that has the same layout as the task's directory.
     SnapshotOffer snapshot(TaskId task, List<SnapshotSource.OpenStore> stores, Path to) throws IOException {
         List<SnapshotOffer.Store> offered = new ArrayList<>();
         for (SnapshotSource.OpenStore each : stores) {
@@ -127,7 +127,8 @@ public final class SnapshotFolder {
         return new SnapshotOffer(offered);
     }
 
-    /// Keeps a corrupt file of a snapshot from leaving the instance, and has the store that it is of repaired.
+    /// Verifies a snapshot file before it leaves the instance. If it is corrupt, the live stores are verified too, so
+    /// that the affected store is rebuilt.
     ///
     /// @throws IOException or a [moldau.streams.engine.store.CorruptStoreException], if the file is corrupt
     static void verify(Path file, List<SnapshotSource.OpenStore> stores) throws IOException {
@@ -136,7 +137,7 @@ public final class SnapshotFolder {
         throw new IOException(file + " is corrupt");
     }
 
-    /// Has RocksDB verify a snapshot that has come, before it takes the place of anything.
+    /// Verifies a downloaded snapshot with RocksDB's checksums, before it replaces any store.
     ///
     /// @throws IOException if it is corrupt; it is deleted then
     public void verifyIncoming(TaskId task, SnapshotOffer offer) throws IOException {
@@ -154,7 +155,7 @@ public final class SnapshotFolder {
         return relative.toString().replace(relative.getFileSystem().getSeparator(), "/");
     }
 
-    /// RocksDB may delete some meanwhile.
+    /// Lists the files in a directory tree, and tolerates that RocksDB deletes some concurrently.
     private static List<Path> files(Path tree) throws IOException {
         List<Path> files = new ArrayList<>();
         try {
@@ -165,7 +166,7 @@ public final class SnapshotFolder {
         return files;
     }
 
-    /// Puts stores that have come in the place of those that the task has. Nobody may have it open.
+    /// Replaces a task's stores with the downloaded ones. The task must not be open.
     ///
     /// @return the files, for [#sync]
     public List<Path> install(TaskId task, SnapshotOffer offer) throws IOException {
@@ -187,28 +188,28 @@ public final class SnapshotFolder {
         return files;
     }
 
-    /// Returns when installed files are on the disk for good. The task may be open meanwhile.
+    /// Syncs the installed files to disk. The task may already be open.
     public void sync(TaskId task, List<Path> files) throws IOException {
         for (Path each : files) force(each);
         for (Path each : files.stream().map(Path::getParent).distinct().toList()) Trees.forceNames(each);
         Files.deleteIfExists(of(task).resolve(UNSYNCED));
     }
 
-    /// @param file may have been deleted, as compaction does
+    /// @param file may no longer exist, because RocksDB's compaction deletes files
     private static void force(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         } catch (NoSuchFileException _) {
-            // What is gone need not last.
+            // A deleted file needs no sync.
         }
     }
 
-    /// Leaves no trace if there are no snapshots.
+    /// Deletes the snapshot directory if it is empty.
     public void close() throws IOException {
         try {
             Files.deleteIfExists(path);
         } catch (DirectoryNotEmptyException _) {
-            // The next process may go on with one that has broken off.
+            // It contains partial downloads, which the next process may resume.
         }
     }
 }

@@ -8,25 +8,26 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What an instance has of a task: the stores on disk that have a changelog. None if it does not have the task open.
+/// Lists the contents of a task's snapshot: its persistent stores that have a changelog. The list is empty if the
+/// serving instance does not have the task open.
 public record SnapshotOffer(List<Store> stores) {
     static final SnapshotOffer NOTHING = new SnapshotOffer(List.of());
 
-    /// @param directory below that of the task, with `/` between its names
-    /// @param topicId of the changelog when the store was filled: a topic of the same name may be another one
-    /// @param offset the last one of the changelog that the files have
+    /// @param directory relative to the task's directory, with `/` as the separator
+    /// @param topicId the id of the changelog that the store was built from, to detect a recreated topic
+    /// @param offset the last changelog offset that the files contain
     /// @param leaderEpoch one in which the changelog had that offset; -1 if it is not known
     public record Store(
             String name, String directory, String topicId, long offset, int leaderEpoch, List<File> files) {}
 
-    /// @param path below the store's directory
+    /// @param path relative to the store's directory
     public record File(String path, long bytes) {}
 
     public long bytes() {
         return files().stream().mapToLong(File::bytes).sum();
     }
 
-    /// Those of all stores, with their paths below the task's directory.
+    /// Returns the files of all stores, with paths relative to the task's directory.
     List<File> files() {
         return stores.stream().flatMap(store -> store.files.stream()
                 .map(each -> new File(store.directory + "/" + each.path, each.bytes))).toList();
@@ -52,7 +53,7 @@ public record SnapshotOffer(List<Store> stores) {
         return bytes.toByteArray();
     }
 
-    /// @throws IOException also if it names a file that would not be one of its store
+    /// @throws IOException if the offer is malformed, or names a path outside its store's directory
     static SnapshotOffer read(byte[] bytes) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         List<Store> stores = new ArrayList<>();

@@ -5,15 +5,15 @@ import moldau.client.TopicPartition;
 import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.processor.TaskId;
 
-/// What a [SnapshotServer] asks of its instance, from threads of its own.
+/// The view of an instance that a [SnapshotServer] needs. It is called from the server's threads.
 public interface SnapshotSource {
-    /// @param topicId as in [SnapshotOffer.Store]
+    /// @param topicId the id of the changelog topic that the store was built from
     /// @param leaderEpoch as in [SnapshotOffer.Store]
     record OpenStore(String name, StoreFiles files, TopicPartition changelog, String topicId, int leaderEpoch) {}
 
     /// Whether a member of the group has the [MemberCertificate] with this fingerprint.
     boolean isMember(String fingerprint);
 
-    /// Those on disk that have a changelog; none if the task is not open here.
+    /// Returns a task's persistent stores that have a changelog, or an empty list if the task is not open here.
     List<OpenStore> stores(TaskId task);
 }

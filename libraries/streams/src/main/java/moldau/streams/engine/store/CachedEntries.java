@@ -19,21 +19,22 @@ import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.query.Position;
 
-/// The entries of one store in a [Cache]: the last value of each key that was written, until it goes on and for as
-/// long as there is room after that, and copies of what was read. The oldest go first.
+/// The record cache of one store, accounted in a [Cache]. It holds dirty entries until they are flushed, and flushed
+/// entries and copies of read values while there is room. The oldest entries are evicted first.
 ///
-/// The task's thread writes; any may read. The monitor guards the entries, and is not held while one goes on.
+/// The task's thread writes; any thread may read. The monitor guards the entries, and is released while a flushed entry
+/// is written and forwarded.
 final class CachedEntries {
-    /// What [#read] gives for a key of which nothing is known.
+    /// The result of [#read] for a cache miss.
     static final byte[] UNKNOWN = {};
 
-    /// What an entry takes in the order of keys, roughly.
+    /// The approximate heap overhead of an entry in the sorted key index.
     private static final int SORTED_BYTES = 104;
-    /// Less waste is not worth compacting for while there is room.
+    /// While the cache has room, it is not compacted for less garbage than this.
     private static final int WASTE_BYTES_MIN = 64 << 10;
-    /// Marks. The change waits to go on, and its note is its origin.
+    /// The flag of an entry that has not been flushed. Such an entry's note holds its record context.
     private static final int DIRTY = 1;
-    /// It was only looked at, and not changed since.
+    /// The flag of an entry that was only read from the inner store, and not written since.
     private static final int COPY = 2;
     private static final int BELOW_SHIFT = 2;
     private static final Below[] BELOWS = Below.values();
@@ -48,31 +49,32 @@ final class CachedEntries {
     private final LongSupplier latestBelow;
     private final HeldOffsets heldOffsets;
     private StorePosition progress = new StorePosition();
-    /// Null until somebody asks for a range: most stores are never asked for one.
+    /// The sorted key index. It is built on the first range query, because most stores never get one.
     private SortedKeys sorted;
-    /// Those that read from the cache still. A program may never close them.
+    /// The open iterators that still read from the cache. They are held weakly, because applications may not close
+    /// them.
     private final Set<InOrder> ranges = Collections.newSetFromMap(new WeakHashMap<>());
-    /// No entry before it is dirty.
+    /// The position at which flushing starts. No earlier entry is dirty.
     private int firstDirty = NOWHERE;
-    /// Notes of entries that have gone on.
+    /// The bytes of record contexts that flushed entries no longer need.
     private long staleNotes;
-    /// All that the store below has of later times is here, too.
+    /// The cache contains every window or session of the inner store whose time is after this.
     private long unknownUntil = Long.MAX_VALUE;
-    /// The earliest time that was last asked for.
+    /// The earliest window or session time of the most recent lookup.
     private long wantedFrom = Long.MAX_VALUE;
     private int dirtyCount;
-    /// What the cache was last told.
+    /// The size that was last reported to the thread's [Cache].
     private long bytes;
-    /// Entries keep their positions meanwhile.
+    /// True during a flush, when entries must not be moved or evicted.
     private boolean isFlushing;
 
-    /// What keys are.
+    /// The format of the keys: plain, or with a window or session suffix.
     enum Keyed {
         PLAIN(0),
         WINDOWS(WindowKey.SUFFIX_BYTES),
         SESSIONS(SessionKey.SUFFIX_BYTES);
 
-        /// The suffix begins with the time by which the store below keeps the entry.
+        /// The length of the key's suffix. It starts with the window start or session end, by which entries expire.
         private final int suffixBytes;
 
         Keyed(int suffixBytes) {
@@ -80,15 +82,15 @@ final class CachedEntries {
         }
     }
 
-    /// Takes entries that go on.
+    /// Receives the entries that are flushed from the cache.
     interface Drain {
-        /// @param value null deletes
-        /// @param origin borrowed until this returns
-        /// @param below whether the store below has the key
+        /// @param value null for a delete
+        /// @param origin the record context, valid only during this call
+        /// @param below whether the inner store has the key
         void drained(Bytes key, byte[] value, RecordContext origin, Below below);
     }
 
-    /// Whether the store below has a key, as far as the cache knows.
+    /// Whether the inner store has a key, as far as the cache knows.
     enum Below {
         UNKNOWN,
         ABSENT,
@@ -100,7 +102,7 @@ final class CachedEntries {
     /// @param value null if it was deleted
     record Session(long start, long end, byte[] value, boolean isCopy) {}
 
-    /// @param latestBelow a time after which the store below has nothing; the largest number if that is not known
+    /// @param latestBelow supplies a time after which the inner store has no entries; `Long.MAX_VALUE` if unknown
     CachedEntries(StoreContext context, String store, Keyed keyed, Drain drain, LongSupplier latestBelow) {
         this.context = context;
         this.cache = context.cache();
@@ -113,7 +115,7 @@ final class CachedEntries {
         meters.hasCache(context.taskId());
     }
 
-    /// @return null if the store has nothing for the key; [#UNKNOWN] if the store below has to be asked
+    /// @return null if the key has no value; [#UNKNOWN] on a cache miss, when the inner store must be read
     synchronized byte[] read(Bytes key) {
         if (CommittedReads.areAsked()) return UNKNOWN;
         boolean isHere = entries.find(key.get());
@@ -123,7 +125,7 @@ final class CachedEntries {
         return answersFrom(Longs.at(key.get(), key.get().length - keyed.suffixBytes)) ? null : UNKNOWN;
     }
 
-    /// Returns the position of the changes that it has taken, which the store below may not have yet.
+    /// Returns the input position of the cached writes, which may be ahead of the inner store's.
     synchronized Position position() {
         return CommittedReads.areAsked() ? Position.emptyPosition() : progress.position();
     }
@@ -132,21 +134,21 @@ final class CachedEntries {
         return dirtyCount == 0 && !isFlushing;
     }
 
-    /// As [#hasAllFrom], for one who is likely to ask for that time again.
+    /// Like [#hasAllFrom], but also remembers the time, so that eviction spares the entries from that time on.
     synchronized boolean answersFrom(long time) {
         wantedFrom = time;
         return hasAllFrom(time);
     }
 
-    /// Whether all is here that the store has of this time and later. So it mostly is for the times that records
-    /// have, and a new window costs no look at the disk.
+    /// Whether the cache has all of the store's entries from this time on. That is usually true for the timestamps of
+    /// current records, so a new window needs no disk lookup.
     synchronized boolean hasAllFrom(long time) {
         return time > unknownUntil;
     }
 
-    /// Holds a change back.
+    /// Adds a dirty entry, and flushes if the cache is full.
     ///
-    /// @param below of a key that has no entry yet
+    /// @param below whether the inner store has the key; ignored if the key is already cached
     void put(Bytes key, byte[] value, RecordContext origin, Below below) {
         synchronized (this) {
             int noteLength = origins.write(origin);
@@ -157,10 +159,10 @@ final class CachedEntries {
             dirtyCount++;
             if (firstDirty == NOWHERE) firstDirty = entries.position();
             if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
-            settle();
+            reportSize();
         }
         while (!makeRoom(this) && flush()) {
-            // What has gone on can be given up.
+            // Flushed entries are clean, so the next iteration can evict them.
         }
     }
 
@@ -169,19 +171,19 @@ final class CachedEntries {
         return cache.makeRoom(writer) && !entries.isCrowded();
     }
 
-    /// Whether there is room for copies. It is made without letting any change go on.
+    /// Whether there is room to cache a value that was read. This may evict clean entries, but never flushes.
     boolean takesCopies() {
         return !cache.isOff() && makeRoom(null);
     }
 
-    /// Keeps what the store below has, in place of an earlier copy but of no change.
+    /// Caches a value that was read from the inner store. It never replaces an entry that was written.
     ///
-    /// @param value null if it has nothing
+    /// @param value null if the inner store has no value for the key
     synchronized void copy(Bytes key, byte[] value) {
         boolean isHere = entries.find(key.get());
         if (isHere && (entries.marks() & COPY) == 0) return;
         set(key, isHere, value, 0, COPY | (value == null ? Below.ABSENT : Below.PRESENT).ordinal() << BELOW_SHIFT);
-        settle();
+        reportSize();
     }
 
     private void set(Bytes key, boolean isHere, byte[] value, int noteLength, int marks) {
@@ -191,7 +193,7 @@ final class CachedEntries {
         if (isHere) {
             uncount();
         } else if (entries.count() == 0) {
-            // While there is no entry the store may be changed behind the cache, as when it is restored.
+            // Refresh the bound, because the inner store can change while the cache is empty, as during restoration.
             unknownUntil = latestBelow.getAsLong();
         }
         entries.put(key.get(), value, origins.written(), noteLength, marks, !isFlushing);
@@ -201,7 +203,8 @@ final class CachedEntries {
         return isListed(entries.marks(), entries.hasValue());
     }
 
-    /// A key that was looked up in vain is not among the sorted keys, or an open range would show it once it is put.
+    /// Whether an entry belongs in the sorted index. A cached miss does not, or an open iterator would return the key
+    /// after a later put.
     private static boolean isListed(int marks, boolean hasValue) {
         return hasValue || (marks & COPY) == 0;
     }
@@ -214,20 +217,20 @@ final class CachedEntries {
         return !entries.isGone() && (entries.marks() & DIRTY) != 0;
     }
 
-    /// The entry in hand is about to be waste as a whole.
+    /// Removes the current entry from the counters, before it is replaced or removed.
     private void uncount() {
         if (isDirty()) dirtyCount--;
         else staleNotes -= entries.noteLength();
     }
 
-    /// Forgets a key that nobody below has heard of.
+    /// Removes a key that exists only in the cache, without a tombstone.
     ///
-    /// @return false if it has to be deleted below
+    /// @return false if the inner store may have the key, so that it needs a regular delete
     synchronized boolean drop(Bytes key) {
         if (!entries.find(key.get()) || below() != Below.ABSENT) return false;
         remove();
         context.advance(progress);
-        settle();
+        reportSize();
         return true;
     }
 
@@ -247,7 +250,7 @@ final class CachedEntries {
         staleNotes = 0;
     }
 
-    private void settle() {
+    private void reportSize() {
         long now = entries.bytes() + (sorted == null ? 0 : (long) entries.count() * SORTED_BYTES);
         if (bytes == 0 && now > 0) cache.join(this);
         if (bytes > 0 && now == 0) cache.leave(this);
@@ -259,15 +262,16 @@ final class CachedEntries {
         return bytes;
     }
 
-    /// Whether it can give something up without letting a change go on.
+    /// Whether memory can be freed without flushing a dirty entry.
     synchronized boolean canShrink() {
         if (isFlushing || entries.first() == NOWHERE) return false;
         entries.look(entries.first());
         return !isKept() || isWasteful();
     }
 
-    /// Whether the entry in hand is to stay until changes have gone on. These are much smaller then, and to let them
-    /// go early costs less than to look at the disk for each record from now on.
+    /// Whether the current entry must not be evicted: it is dirty, or a recent window while many entries are dirty.
+    /// Flushing shrinks those a lot, and is cheaper than the disk lookup for every record that this eviction would
+    /// cause.
     private boolean isKept() {
         return isDirty() || !entries.isGone() && keyed != Keyed.PLAIN && dirtyCount > entries.count() / 3
                 && hasAllFrom(wantedFrom) && entries.numberInKey(keyed.suffixBytes) >= wantedFrom;
@@ -277,7 +281,7 @@ final class CachedEntries {
         return waste() > entries.bytes() / 4;
     }
 
-    /// Gives up waste, or else the oldest entries up to the first change that waits.
+    /// Frees memory by compacting, and by evicting the oldest entries up to the first one that must stay.
     synchronized void shrink(long wantedBytes) {
         detachRanges();
         long target = entries.bytes() - wantedBytes;
@@ -293,10 +297,10 @@ final class CachedEntries {
             }
             entries.giveBack();
         }
-        settle();
+        reportSize();
     }
 
-    /// What goes for want of room is known only below from now on.
+    /// Evicts the current entry, and records that the cache is no longer complete for its time or its session key.
     private void evict() {
         boolean isLoss = keyed != Keyed.PLAIN && entries.hasValue();
         if (isLoss) unknownUntil = Math.max(unknownUntil, entries.numberInKey(keyed.suffixBytes));
@@ -305,9 +309,9 @@ final class CachedEntries {
         if (session != null && entries.find(SessionKey.ofAll(session, session.length - keyed.suffixBytes))) remove();
     }
 
-    /// Lets all changes go on, by their last update. What they cause may be held back anew.
+    /// Flushes all dirty entries in the order of their last update. Downstream processing may add new dirty entries.
     ///
-    /// @return false if there were none
+    /// @return false if there was nothing to flush
     boolean flush() {
         int at;
         int until;
@@ -326,13 +330,13 @@ final class CachedEntries {
         } finally {
             synchronized (this) {
                 isFlushing = false;
-                settle();
+                reportSize();
             }
         }
         return true;
     }
 
-    /// Lets an entry go on if it is dirty; [#firstDirty] is the next then.
+    /// Flushes one entry if it is dirty, and advances [#firstDirty] to the next entry.
     private void drain(int at) {
         Bytes key;
         byte[] value;
@@ -375,7 +379,7 @@ final class CachedEntries {
         return found;
     }
 
-    /// Changes whose keys are wanted, in no order. The value of a deleted key is null.
+    /// Returns the written entries whose keys match, unsorted. The value of a deleted key is null.
     synchronized List<KeyValue<byte[], byte[]>> changes(Predicate<byte[]> wanted) {
         if (CommittedReads.areAsked()) return List.of();
         List<KeyValue<byte[], byte[]>> found = new ArrayList<>();
@@ -388,12 +392,12 @@ final class CachedEntries {
         return found;
     }
 
-    /// Changes between both keys. The value of a deleted key is null.
+    /// Iterates over the written entries in a key range. The value of a deleted key is null.
     ///
-    /// Open it before the iterator of the store below, or a change that goes on between the two is in neither.
+    /// Open this before the inner store's iterator, or an entry that is flushed in between may appear in neither.
     ///
-    /// @param from included; null is no bound
-    /// @param to null is no bound
+    /// @param from inclusive; null for no lower bound
+    /// @param to null for no upper bound
     synchronized InOrder range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         if (CommittedReads.areAsked()) return new InOrder(new SortedKeys().walk(null, null, true, false));
         if (sorted == null) {
@@ -408,15 +412,15 @@ final class CachedEntries {
         return range;
     }
 
-    /// Has the open ranges copy what they have yet to show, before entries leave the cache. The iterators of the store
-    /// below do not have what went on after they were opened. It changes the entry in hand.
+    /// Makes open iterators copy their remaining entries before any are evicted, because the inner store's iterators do
+    /// not see entries that were flushed after they were opened. This moves the cursor of `entries`.
     private void detachRanges() {
         if (ranges.isEmpty()) return;
         for (InOrder each : ranges) each.readUpTo(Integer.MAX_VALUE);
         ranges.clear();
     }
 
-    /// Reads entries as it comes to them, because most ranges are read for a few entries only.
+    /// A range iterator that reads entries lazily, because most ranges are read for a few entries only.
     final class InOrder implements Iterator<KeyValue<Bytes, byte[]>>, AutoCloseable {
         private final Deque<KeyValue<Bytes, byte[]>> read = new ArrayDeque<>(1);
         private final SortedKeys.Walk keys;
@@ -425,7 +429,7 @@ final class CachedEntries {
             this.keys = keys;
         }
 
-        /// Reads on until so many changes are at hand, or the range ends.
+        /// Reads ahead until `count` entries are buffered or the range ends.
         private void readUpTo(int count) {
             while (read.size() < count && keys.take() instanceof Bytes key) {
                 boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
@@ -469,6 +473,6 @@ final class CachedEntries {
         staleNotes = 0;
         dirtyCount = 0;
         unknownUntil = Long.MAX_VALUE;
-        settle();
+        reportSize();
     }
 }

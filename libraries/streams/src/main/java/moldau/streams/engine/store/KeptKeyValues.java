@@ -103,7 +103,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, KeptLifecycle
         byte[] value = held().read(key);
         if (value != CachedEntries.UNKNOWN) return value;
         value = inner.get(key);
-        if (inner instanceof DiskKeyValues && lifecycle.context().isAtWork() && held().takesCopies()) {
+        if (inner instanceof DiskKeyValues && lifecycle.context().isOnTaskThread() && held().takesCopies()) {
             held().copy(key, value);
         }
         return value;

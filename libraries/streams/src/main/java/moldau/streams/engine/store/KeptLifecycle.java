@@ -12,8 +12,8 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 
-/// Opens, flushes and closes the layer with the cache and the changelog, and tells the cache's listener of the changes
-/// that leave the cache.
+/// Opens, flushes and closes a store's caching and change-logging layer, and passes flushed entries to the cache's
+/// listener.
 final class KeptLifecycle implements Layer {
     private final StateStore inner;
     private final ValueLayout layout;
@@ -65,7 +65,7 @@ final class KeptLifecycle implements Layer {
         return context;
     }
 
-    /// Null without a cache.
+    /// Returns the store's cache, or null if caching is disabled.
     CachedEntries held() {
         return held;
     }
@@ -110,7 +110,8 @@ final class KeptLifecycle implements Layer {
         }
     }
 
-    /// The task is told, because a full cache is flushed inside a processor's `put`, which may catch the exception.
+    /// Fails the task directly, because a full cache is flushed inside a processor's `put`, which may catch the
+    /// exception.
     private StreamsException lost(Throwable thrown) {
         StreamsException why = thrown instanceof StreamsException own ? own
                 : new ProcessorStateException("Store " + name + " could not flush its cache: " + thrown, thrown);
@@ -118,17 +119,17 @@ final class KeptLifecycle implements Layer {
         return why;
     }
 
-    /// Whether the store below has to be read before it takes a change that leaves the cache.
+    /// Whether the old value must be read from the inner store before a flushed entry is written.
     boolean needsOld(byte[] value, CachedEntries.Below below) {
         return listener != null && (value == null || isOldWanted) && below != CachedEntries.Below.ABSENT;
     }
 
-    /// Whether the key was added and deleted while it was in the cache, so that nobody else has to hear of it.
+    /// Whether a flushed delete has no old value, so that it need not be written or forwarded.
     boolean cancelsOut(byte[] value, byte[] old) {
         return listener != null && value == null && old == null;
     }
 
-    /// Tells the listener of a change that has left the cache.
+    /// Passes a flushed entry to the cache's listener.
     void forward(Bytes key, byte[] value, byte[] old, RecordContext origin) {
         if (listener == null) return;
         listener.flushed(key, value, isOldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
@@ -144,7 +145,7 @@ final class KeptLifecycle implements Layer {
     public boolean release() {
         if (held == null) return false;
         boolean hadChanges = held.flush();
-        // Changes that cancel out never reach the store below, but a query may have been given their position.
+        // Writes that cancel out never reach the inner store, but a query may already have seen their position.
         if (held.isFlushed() && StorePosition.of(inner) instanceof StorePosition below) below.merge(held.position());
         return hadChanges;
     }

@@ -149,7 +149,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        if (held() != null && inner instanceof DiskSessions disk && lifecycle.context().isAtWork()) {
+        if (held() != null && inner instanceof DiskSessions disk && lifecycle.context().isOnTaskThread()) {
             var found = cached(disk, key, earliestSessionEndTime, latestSessionStartTime);
             if (found != null) return found;
         }

@@ -9,13 +9,13 @@ import moldau.streams.query.TimestampedKeyQuery;
 import moldau.streams.query.TimestampedKeyWithHeadersQuery;
 import moldau.streams.state.KeyValueIterator;
 
-/// Reads the bytes for one query together with the position that they have, while the task's thread goes on writing.
+/// Reads a query's result and the store's position atomically, while the task's thread keeps writing.
 ///
 /// A caller passes that position as the bound of its next query. If it were too low, another replica could answer
 /// with an older value.
 final class PositionedRead {
     private final StateStore source;
-    /// Null for a store of the application, whose reads may be slow and must not hold up the task.
+    /// The lock of the store's position. Null for a custom store, whose reads may be slow and must not block the task.
     private final StorePosition storeMonitor;
     private final Object cacheMonitor;
     private Position position;
@@ -39,7 +39,7 @@ final class PositionedRead {
         };
     }
 
-    /// Returns the store of bytes that the query asks: with its cache, unless the query skips that.
+    /// Returns the bytes store to read, which includes the cache unless the query skips it.
     StateStore source() {
         return source;
     }
@@ -59,7 +59,7 @@ final class PositionedRead {
         }
     }
 
-    /// As [#of]. The position is that at which the iterator was opened, and it may also show later changes.
+    /// Opens an iterator and records the position at that moment. The iterator may also return later writes.
     <K> KeyValueIterator<K, byte[]> entries(Supplier<KeyValueIterator<K, byte[]>> open) {
         return new WhileOpen<>(source, of(open));
     }

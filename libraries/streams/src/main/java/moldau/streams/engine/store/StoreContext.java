@@ -8,42 +8,43 @@ import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 
-/// What the library's stores ask of their task, beyond what any store may.
+/// The services that a task offers to the library's own stores, in addition to [StateStoreContext].
 public interface StoreContext extends StateStoreContext {
     /// Writes a change to the store's changelog.
     ///
     /// @param value null deletes
     void log(String store, byte[] key, byte[] value, long timestampMs, Headers headers);
 
-    /// The topic that restores a store: serdes are told this name. Stores without one have a name
-    /// that is made alike.
+    /// Returns the store's changelog topic, whose name is passed to serdes. A store without one gets the name it would
+    /// have.
     String changelog(String store);
 
-    /// The memory for held back changes that the tasks of a thread share.
+    /// Returns the cache budget that the thread's tasks share.
     Cache cache();
 
-    /// Whether the caller is the thread of a task that runs, and asks as that. Only it may change a cache.
-    default boolean isAtWork() {
+    /// Whether the caller is the running task's own thread, outside a `READ_COMMITTED` query. Only then may it modify a
+    /// cache.
+    default boolean isOnTaskThread() {
         return false;
     }
 
-    /// The record at work, for changes that are held back.
+    /// Returns the context of the current record, which caches save with each dirty entry.
     RecordContext origin();
 
-    /// Sets the record at work, while held back changes go on.
+    /// Sets the context of the current record while a cache entry is flushed.
     ///
-    /// @param origin borrowed until this returns
+    /// @param origin valid only during this call
     void origin(RecordContext origin);
 
-    /// The timestamp of the record at work.
+    /// Returns the timestamp of the current record.
     long timestamp();
 
     Headers headers();
 
-    /// Sets the headers of the record at work.
+    /// Sets the headers of the current record.
     void headers(Headers headers);
 
-    /// Keeps up how far in the input topics a store is.
+    /// Advances a store's position to the current input record.
     void advance(StorePosition progress);
 
     /// Whether a query's bound for this partition applies to a store here. Other partitions belong to other tasks.
@@ -66,34 +67,33 @@ public interface StoreContext extends StateStoreContext {
     /// Tells that the processor that is being initialized forwards its results when they leave this store's cache.
     default void forwardsThroughCache(String store) {}
 
-    /// What a store counts in.
+    /// Returns the metrics of a store.
     default StoreMeters meters(String store) {
         return StoreMeters.NONE;
     }
 
-    /// The store, or one that times the calls to it if the program wants to know.
+    /// Returns the store itself, or at metrics level `DEBUG` a proxy that times its calls.
     default <S extends StateStore> S timed(Class<? super S> kind, S store) {
         return meters(store.name()).timed(kind, store, () -> System.currentTimeMillis() - timestamp());
     }
 
-    /// Has a store's position moved by the records that restore it, where they say it.
+    /// Registers a store's position, so that restoration advances it if the restored records carry positions.
     default void restoresPosition(String store, StorePosition position) {}
 
-    /// Has the task commit the files of the store that is being opened. No layer above them can keep it from that.
+    /// Registers the files of the store that is being opened. The task commits them directly, bypassing any wrappers.
     default void keeps(StoreFiles files) {}
 
-    /// For the store on disk that is being opened.
+    /// Returns the recovery information for the persistent store that is being opened.
     default StoreRecovery recovery() {
         return StoreRecovery.NONE;
     }
 
-    /// What the changes of one database may take while they wait, if no commit can be made in time; 0 if nobody
-    /// commits, so that they cannot wait.
+    /// Returns how many bytes of uncommitted writes one database may buffer. It is 0 if this context never commits.
     default long waitingBytesMax() {
         return 0;
     }
 
-    /// Tells that a change has left the cache and has not reached all who need it, so that the task must not commit.
+    /// Reports that a flushed cache entry was not fully written or forwarded, so that the task must not commit.
     default void lostChange(StreamsException why) {}
 
     /// Counts an entry that came too late for its window.

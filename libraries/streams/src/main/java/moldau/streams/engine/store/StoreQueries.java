@@ -13,9 +13,9 @@ import moldau.streams.query.Query;
 import moldau.streams.query.QueryConfig;
 import moldau.streams.query.QueryResult;
 
-/// What all stores do around a query: whether they are fresh enough, the position, and errors.
+/// The query handling that all stores share: checking the position bound, attaching the position and reporting errors.
 final class StoreQueries<R> {
-    /// A store does not know the query; null is an answer.
+    /// The result for a query type that a store does not support. Null cannot be used, because it is a valid result.
     static final Object UNKNOWN = new Object();
 
     private final TypedLifecycle.Store store;
@@ -40,7 +40,7 @@ final class StoreQueries<R> {
         return result;
     }
 
-    /// A result that has a position keeps it, because the store that answered knows best what it read.
+    /// Runs a query if the position bound is reached. A position that the store itself put on the result is kept.
     private QueryResult<R> withinBound(Supplier<Position> position, boolean skipsCache, Supplier<QueryResult<R>> ask) {
         Position before = position.get();
         QueryResult<R> result;
@@ -55,7 +55,7 @@ final class StoreQueries<R> {
         try {
             Object answer = store.answer(query, read);
             if (answer == UNKNOWN) return askInnermost(store, query);
-            // A task that closes drops its cache and then its entries, so what was read may lack some.
+            // A closing task drops its cache and then its entries, so a read during the close may be incomplete.
             if (!store.isOpen() || !isReached(read.position())) {
                 if (answer instanceof Iterator<?> && answer instanceof AutoCloseable entries) entries.close();
                 return QueryResult.forFailure(FailureReason.NOT_PRESENT,
@@ -72,7 +72,8 @@ final class StoreQueries<R> {
         }
     }
 
-    /// A store of the program's own may know queries of the program's own. It has to reach the bound without the cache.
+    /// Passes an unknown query to the innermost store, which may be a custom store that supports it. That store must
+    /// satisfy the position bound without the cache.
     private QueryResult<R> askInnermost(StateStore outer, Query<R> query) {
         if (outer instanceof Layer layer) return askInnermost(layer.inner(), query);
         return withinBound(outer::getPosition, true, () -> outer.query(query, bound, config));

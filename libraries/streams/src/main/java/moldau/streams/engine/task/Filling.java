@@ -30,7 +30,7 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
     /// @param committed the commit metadata of one of the task's input partitions
     /// @return null if there is no recent report, so that the task is presumably running
     public static Filling read(String committed, long wallMs) {
-        Map<String, Long> notes = CommittedText.read(committed).notes();
+        Map<String, Long> notes = CommitMetadata.read(committed).notes();
         boolean isFresh = Math.abs(wallMs - notes.getOrDefault(AT, Long.MIN_VALUE / 2)) < FRESH_MS;
         if (!isFresh) return null;
         return new Filling(notes.getOrDefault(LEFT, 0L), notes.getOrDefault(ALL, 0L), notes.containsKey(BYTES),
@@ -43,13 +43,13 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
 
     /// Returns the commit metadata with this progress added.
     String noted(String committed, long wallMs) {
-        CommittedText before = CommittedText.read(committed);
+        CommitMetadata before = CommitMetadata.read(committed);
         Map<String, Long> notes = new HashMap<>(before.notes());
         forget(notes);
         notes.putAll(Map.of(LEFT, left, ALL, all, AT, wallMs));
         if (areBytes) notes.put(BYTES, 1L);
         if (leftMs != UNKNOWN) notes.put(MS, leftMs);
-        return new CommittedText(before.partitionTimeMs(), notes).write();
+        return new CommitMetadata(before.partitionTimeMs(), notes).write();
     }
 
     /// Removes the progress entries from commit metadata, and leaves the processors' entries.
@@ -62,9 +62,9 @@ public record Filling(long left, long all, boolean areBytes, long leftMs) {
     }
 
     static String without(String committed) {
-        CommittedText before = CommittedText.read(committed);
+        CommitMetadata before = CommitMetadata.read(committed);
         Map<String, Long> notes = new HashMap<>(before.notes());
         forget(notes);
-        return new CommittedText(before.partitionTimeMs(), notes).write();
+        return new CommitMetadata(before.partitionTimeMs(), notes).write();
     }
 }

@@ -14,12 +14,12 @@ public record MoveNote(TaskId task, Filling filling) {
     }
 
     public String text(long wallMs) {
-        return filling.noted(new CommittedText(-1, Map.of(SUB_TOPOLOGY, (long) task.subtopology())).write(), wallMs);
+        return filling.noted(new CommitMetadata(-1, Map.of(SUB_TOPOLOGY, (long) task.subtopology())).write(), wallMs);
     }
 
     /// @return null if the commit metadata has no progress report, or only an outdated one
     public static MoveNote read(int partition, String text, long wallMs) {
-        Long subTopology = CommittedText.read(text).notes().get(SUB_TOPOLOGY);
+        Long subTopology = CommitMetadata.read(text).notes().get(SUB_TOPOLOGY);
         Filling filling = Filling.read(text, wallMs);
         if (subTopology == null || filling == null) return null;
         return new MoveNote(new TaskId(subTopology.intValue(), partition), filling);

@@ -15,9 +15,9 @@ import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.api.Record;
 
-/// One input partition: records that wait, the first of them read, and the partition's time.
+/// The queue of one input partition, with its deserialized head record and its partition time.
 final class PartitionInput {
-    /// What a record takes beside its key and value, roughly.
+    /// The approximate heap overhead of a record, in addition to its key and value.
     private static final int RECORD_BYTES = 128;
 
     final TopicPartition partition;
@@ -39,13 +39,13 @@ final class PartitionInput {
     private Record<Object, Object> headRecord;
     /// The largest timestamp taken from the partition; -1 if none was.
     private long partitionTimeMs = -1;
-    /// The first offset that is not yet done, as far as the queue knows; -1 before any record.
+    /// The offset after the last record that was deserialized or skipped; -1 before the first.
     private long next = -1;
     /// The leader epoch of the batch before [#next], if it is known.
     private Optional<Integer> epoch = Optional.empty();
-    /// Whether there is nothing at the broker that is not here.
+    /// Whether the consumer's lag on this partition is zero.
     boolean caughtUp;
-    /// Until when an empty queue is waited for; -1 if that has not begun.
+    /// The `max.task.idle.ms` deadline for the empty queue; -1 if the task is not idling on it.
     long deadlineMs = -1;
 
     PartitionInput(StreamTask task, TopicPartition partition, TopologyNode.Source node, List<TaskStep> children) {
@@ -72,8 +72,8 @@ final class PartitionInput {
         advance();
     }
 
-    /// Forgets what came from `offset` on, which the log does not have any more. Were it processed, its offsets would
-    /// be committed, and a restart would pass over the records that have taken its place.
+    /// Drops the queued records from `offset` on, after a log truncation. Processing them would commit their offsets,
+    /// and a restart would then skip the records that have replaced them.
     void cutAt(long offset) {
         while (!waiting.isEmpty() && waiting.getLast().offset() >= offset) waitingBytes -= bytes(waiting.removeLast());
         if (offset >= next) return;
@@ -111,7 +111,7 @@ final class PartitionInput {
         partitionTimeMs = Math.max(partitionTimeMs, restored);
     }
 
-    /// Where the consumer stands; gaps of the log count as done when the queue is empty.
+    /// Advances to the consumer's position if the queue is empty, so that offsets without records are committed too.
     void position(long position) {
         if (head != null || position <= next) return;
         next = position;
@@ -119,7 +119,7 @@ final class PartitionInput {
         task.progressed();
     }
 
-    /// Where reading must begin if the task starts anew; -1 if nothing was read.
+    /// Returns the offset to commit, from which a restarted task would resume; -1 if nothing was read.
     long next() {
         return head == null ? next : head.offset();
     }
@@ -163,7 +163,7 @@ final class PartitionInput {
         }
         long timestamp = raw.timestamp();
         if (!ownTimestamp || timestamp < 0) {
-            timestamp = extractor == null ? 0 : extract(Raw.read(raw, key, value));
+            timestamp = extractor == null ? 0 : extract(RawRecords.read(raw, key, value));
         }
         if (timestamp < 0) {
             task.meters.dropped();
@@ -182,7 +182,7 @@ final class PartitionInput {
         }
     }
 
-    /// Gives the first record to all nodes below the source.
+    /// Forwards the head record to the children of the source node.
     void process(CurrentRecord now) {
         ConsumerRecord<byte[], byte[]> raw = head;
         Record<Object, Object> record = headRecord;
@@ -206,7 +206,7 @@ final class PartitionInput {
 
     private void forwardTraced(ConsumerRecord<byte[], byte[]> raw, Record<Object, Object> record) {
         moldau.streams.processor.internals.StreamTask.process(
-                Raw.read(raw, record.key(), record.value()), () -> forward(record));
+                RawRecords.read(raw, record.key(), record.value()), () -> forward(record));
     }
 
     void clear() {

@@ -101,7 +101,7 @@ final class SinkStep extends TaskStep {
             boolean isKey = origin == SerializationExceptionOrigin.KEY;
             throw new StreamsException("The " + (isKey ? keySerializer : valueSerializer).getClass().getName()
                     + " of sink " + name + " cannot write the " + (isKey ? "key" : "value")
-                    + " of type " + Failures.type(isKey ? record.key() : record.value())
+                    + " of type " + ExceptionHandlers.type(isKey ? record.key() : record.value())
                     + " to topic " + topic + ". Change the default serdes in the settings, or give"
                     + " the sink serializers that fit.", thrown);
         }

@@ -26,16 +26,15 @@ import moldau.streams.processor.PunctuationType;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 
-/// A sub-topology at work on one partition number. Records go in ([#add]), are processed one at a
-/// time by their timestamps, and leave through an [TaskOutput].
+/// Runs a sub-topology for one partition number. Records are queued with [#add], processed one at a time in timestamp
+/// order, and written to a [TaskOutput].
 ///
-/// A task does nothing by itself: whoever runs it opens its stores, restores them, activates it,
-/// and then calls [#process] and [#punctuate] with the time. All from one thread. A task that is
-/// never activated is a copy on standby.
+/// A task is passive. One thread opens its stores, restores them, activates it, and then calls [#process] and
+/// [#punctuate] with the current time. A task that is not activated serves as a standby.
 public final class StreamTask {
     private final TaskId id;
     private SubTopology sub;
-    private final Surroundings around;
+    private final TaskEnvironment around;
     private final Set<TopicPartition> inputs;
     private final long idleMsMax;
     final TaskOutput output;
@@ -47,20 +46,20 @@ public final class StreamTask {
     final Map<String, Long> notes = new HashMap<>();
     final Punctuations punctuations = new Punctuations(this);
     final TaskStores stores;
-    final Failures failures;
+    final ExceptionHandlers failures;
     private final Map<TopicPartition, PartitionInput> byPartition = new HashMap<>();
     private PartitionInput[] inlets = {};
-    /// Those with records, by the time of the first one.
+    /// The non-empty input queues, ordered by the timestamp of their head record.
     private final PriorityQueue<PartitionInput> ready =
             new PriorityQueue<>(Comparator.comparingLong(PartitionInput::headTimestamp));
-    private Assembly assembly;
+    private TaskNodes assembly;
     private List<TaskStep> steps = List.of();
     private Map<TopicPartition, OffsetAndMetadata> resumed = Map.of();
     private boolean commitWanted;
     private boolean progressed;
     private StreamsException failure;
 
-    /// How far a store has its changelog.
+    /// A store's changelog partition, and the offset up to which the store contains it.
     ///
     /// @param isSource the changelog is an input of this task, too
     /// @param lastOffset the last one applied; -1 if unknown: then all of it must be read
@@ -68,18 +67,18 @@ public final class StreamTask {
             String store, TopicPartition changelog, boolean isSource, long lastOffset) {}
 
     /// @param inputs the partitions it reads
-    public StreamTask(TaskId id, SubTopology sub, Set<TopicPartition> inputs, Surroundings around) {
+    public StreamTask(TaskId id, SubTopology sub, Set<TopicPartition> inputs, TaskEnvironment around) {
         this.id = id;
         this.sub = sub;
         this.inputs = new LinkedHashSet<>(inputs);
         this.around = around;
         this.output = around.output();
-        // Global stores are filled from topics that have nothing to do with each other.
+        // The global task never idles, because its topics need no timestamp synchronization with each other.
         this.idleMsMax = isGlobal() ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
                 : around.config().settings().get(StreamsSettings.MAX_TASK_IDLE_MS);
         this.meters = new TaskMeters(around.metrics(), id);
         this.stores = new TaskStores(this, sub, around);
-        this.failures = new Failures(this, around.config());
+        this.failures = new ExceptionHandlers(this, around.config());
     }
 
     public TaskId id() {
@@ -94,13 +93,13 @@ public final class StreamTask {
         return meters;
     }
 
-    /// Whether it fills the global stores.
+    /// Whether this is the task that maintains the global stores.
     boolean isGlobal() {
         return sub.id() == TopologyPlan.GLOBALS;
     }
 
-    /// Null unless an exception has cut some of the task's work short. Its stores and results may then be half changed,
-    /// so it must be closed without a commit, whoever has caught that exception.
+    /// Returns the exception that interrupted the task's work, or null. Its stores and output may be half updated, so
+    /// it must be closed without a commit, even if application code has caught the exception.
     public StreamsException failure() {
         return failure;
     }
@@ -137,7 +136,7 @@ public final class StreamTask {
         }
     }
 
-    /// Puts records of a changelog back, in order.
+    /// Applies changelog records to a store, in order.
     public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
         guarded("restore store " + store, () -> stores.restore(store, records));
     }
@@ -160,7 +159,7 @@ public final class StreamTask {
         return stores.corruption();
     }
 
-    /// Has the files of a store deleted when the task closes.
+    /// Marks a store's files for deletion when the task closes.
     public void distrust(String store) {
         stores.distrust(store);
     }
@@ -170,10 +169,10 @@ public final class StreamTask {
         return stores.all();
     }
 
-    /// Gives back what was committed beside the offsets.
+    /// Restores stream time and processor metadata from the metadata of the committed offsets.
     public void resume(Map<TopicPartition, OffsetAndMetadata> committed) {
         for (OffsetAndMetadata each : committed.values()) {
-            CommittedText text = CommittedText.read(each.metadata());
+            CommitMetadata text = CommitMetadata.read(each.metadata());
             now.streamTimeMs = Math.max(now.streamTimeMs, text.partitionTimeMs());
             text.notes().forEach((key, value) -> notes.merge(key, value, Math::max));
         }
@@ -181,9 +180,10 @@ public final class StreamTask {
         resumed = Map.copyOf(committed);
     }
 
-    /// What to commit before the task runs, for others to see: offsets as they are, and how far its stores are.
+    /// Returns the unchanged committed offsets with the restore progress in their metadata, for publishing that
+    /// progress.
     ///
-    /// @param filling null if they are complete
+    /// @param filling null to remove the progress, once restoration is complete
     public Map<TopicPartition, OffsetAndMetadata> told(Filling filling, long wallMs) {
         Map<TopicPartition, OffsetAndMetadata> told = new HashMap<>();
         resumed.forEach((input, at) -> told.put(input, new OffsetAndMetadata(at.offset(), at.leaderEpoch(),
@@ -191,7 +191,7 @@ public final class StreamTask {
         return told;
     }
 
-    /// Makes the processors, with stores that are complete.
+    /// Creates and initializes the processors. The stores must be fully restored.
     public void activate(long wallClockMs) {
         now.wallClockMs = wallClockMs;
         now.worker = Thread.currentThread();
@@ -201,7 +201,7 @@ public final class StreamTask {
     }
 
     private void assemble() {
-        assembly = new Assembly(this, sub);
+        assembly = new TaskNodes(this, sub);
         steps = assembly.steps();
         for (TopicPartition partition : inputs) {
             open(partition, sub.sources().get(partition.topic()));
@@ -217,7 +217,7 @@ public final class StreamTask {
         PartitionInput inlet = new PartitionInput(this, partition, source, assembly.below(source.name()));
         OffsetAndMetadata committed = resumed.get(partition);
         if (committed != null) {
-            inlet.partitionTimeMs(CommittedText.read(committed.metadata()).partitionTimeMs());
+            inlet.partitionTimeMs(CommitMetadata.read(committed.metadata()).partitionTimeMs());
         }
         byPartition.put(partition, inlet);
         inlets = byPartition.values().toArray(PartitionInput[]::new);
@@ -230,7 +230,7 @@ public final class StreamTask {
         inputs.addAll(partitions);
     }
 
-    /// Takes the task's sub-topology again, with the topics that its patterns match by now.
+    /// Updates the sub-topology with the topics that its source patterns currently match.
     public void updateSources(SubTopology current) {
         sub = current;
         stores.updateSources(current);
@@ -242,8 +242,8 @@ public final class StreamTask {
         if (inputs.add(partition)) open(partition, source);
     }
 
-    /// Queues records of a partition, in the order of their offsets. They take the place of those that came with these
-    /// or later offsets.
+    /// Queues a partition's records, which must be in offset order. They replace queued records with the same or later
+    /// offsets, as after a log truncation.
     public void add(TopicPartition partition, List<ConsumerRecord<byte[], byte[]>> records) {
         if (!records.isEmpty()) cutAt(partition, records.getFirst().offset());
         PartitionInput inlet = byPartition.get(partition);
@@ -253,7 +253,7 @@ public final class StreamTask {
         if (wasEmpty && !inlet.isEmpty()) ready.add(inlet);
     }
 
-    /// Tells where the consumer reads on. That is before the end of what it has brought if the log was cut.
+    /// Drops queued records at or after the consumer's position. There are such records only after a log truncation.
     public void cutAt(TopicPartition partition, long offset) {
         PartitionInput inlet = byPartition.get(partition);
         boolean wasEmpty = inlet.isEmpty();
@@ -261,24 +261,24 @@ public final class StreamTask {
         if (!wasEmpty && inlet.isEmpty()) ready.remove(inlet);
     }
 
-    /// How many records of a partition wait.
+    /// Returns how many records of a partition are queued.
     public int buffered(TopicPartition partition) {
         return byPartition.get(partition).size();
     }
 
-    /// What the records take that wait.
+    /// Returns the approximate heap size of all queued records.
     public long bufferedBytes() {
         long bytes = 0;
         for (PartitionInput inlet : inlets) bytes += inlet.bytes();
         return bytes;
     }
 
-    /// Tells whether the broker has records of a partition that are not here yet.
+    /// Records whether the consumer's lag on a partition is zero.
     public void caughtUp(TopicPartition partition, boolean caughtUp) {
         byPartition.get(partition).caughtUp = caughtUp;
     }
 
-    /// Tells the next offset the consumer will read.
+    /// Records the consumer's position in a partition.
     public void position(TopicPartition partition, long next) {
         byPartition.get(partition).position(next);
     }
@@ -384,20 +384,18 @@ public final class StreamTask {
         return progressed;
     }
 
-    /// Lets changes go on that stores hold back, so that all results of the records so far are with
-    /// the output.
+    /// Flushes the stores' caches, so that the results of all processed records are sent to the output.
     public void prepareCommit() {
         guarded("flush its caches", stores::release);
     }
 
-    /// Where each partition's reading would begin anew; empty if nothing happened since
-    /// [#committed].
+    /// Returns the offsets to commit, or an empty map if nothing has happened since [#committed].
     public Map<TopicPartition, OffsetAndMetadata> committable() {
         if (!progressed) return Map.of();
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (PartitionInput inlet : inlets) {
             if (inlet.next() < 0) continue;
-            String text = new CommittedText(inlet.partitionTimeMs(), notes).write();
+            String text = new CommitMetadata(inlet.partitionTimeMs(), notes).write();
             offsets.put(inlet.partition, new OffsetAndMetadata(inlet.next(), inlet.nextEpoch(), text));
         }
         return offsets;
@@ -409,29 +407,29 @@ public final class StreamTask {
         commitWanted = false;
     }
 
-    /// Tells that the changelogs have all changes so far for good, and their last offsets. The stores on disk write
-    /// both, each in one step.
+    /// Records that all writes are permanently in the changelogs, up to these offsets. Each persistent store then
+    /// atomically writes its buffered changes and its offset.
     public void logged(Map<TopicPartition, Long> offsets) {
         stores.logged(offsets);
         stores.persist();
     }
 
-    /// What changes of its stores on disk take of the heap until they are [#logged].
+    /// Returns the heap size of the persistent stores' writes that are buffered until [#logged].
     public long uncommittedBytes() {
         return stores.uncommittedBytes();
     }
 
-    /// Whether the disk has nothing of work that was not committed, so that it is of use if that work is lost.
+    /// Whether the files contain no uncommitted writes, so that they can be reused after an abort.
     public boolean hasOnlyCommitted() {
         return stores.haveOnlyCommitted();
     }
 
-    /// Of the library's stores on disk, by store.
+    /// Returns the files of the built-in persistent stores, by store name.
     public Map<String, StoreFiles> files() {
         return stores.files();
     }
 
-    /// Makes all stores durable as far as they are [#logged]: also those of the program, to which it may be dear.
+    /// Commits all stores up to the [#logged] offsets. That includes custom stores, for which it may be expensive.
     public void checkpoint() {
         guarded("commit its stores", stores::commit);
     }
@@ -452,8 +450,8 @@ public final class StreamTask {
         steps = List.of();
     }
 
-    /// Closes the processors and leaves the stores open, which may go on as copies on standby. What
-    /// they held back must have gone on. The task may be activated anew.
+    /// Closes the processors but leaves the stores open, so that the task can become a standby or be activated again.
+    /// The caches must have been flushed.
     public void deactivate() {
         Cleanup cleanup = new Cleanup();
         closeProcessors(cleanup);
@@ -470,24 +468,25 @@ public final class StreamTask {
         guarded("close its processors", cleanup::rethrow);
     }
 
-    /// As [#deactivate], for stores that others change from now on: what a cache remembers of them would be old when
-    /// the task runs here again.
+    /// Deactivates the task, and drops its caches and uncommitted writes. Restoration updates the stores from now on,
+    /// so cached entries would be stale when the task is activated again.
     public void rest() {
         deactivate();
         stores.forget();
         stores.discard();
     }
 
-    /// Closes processors and stores.
+    /// Closes the processors and stores.
     ///
-    /// @param clean false if work was lost: then nothing more is written
+    /// @param clean false if uncommitted work is being discarded, in which case nothing more is written
     public void close(boolean clean) {
         Cleanup cleanup = new Cleanup();
         cleanup.run(this::deactivate);
         boolean isWritten = clean && stores.areAllTrusted() && failure == null;
         if (isWritten && !cleanup.hasFailed()) {
             cleanup.run(() -> {
-                // What processors changed as they closed comes back from the changelog, if it ever gets there.
+                // Writes from the processors' close() are discarded locally. They are restored if they reach the
+                // changelog.
                 stores.release();
                 stores.discard();
                 stores.commit();

@@ -50,15 +50,16 @@ import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.api.RecordMetadata;
 import moldau.streams.state.StoreBuilder;
 
-/// The stores of a task, and what they may ask of it.
+/// Manages a task's stores, and serves as their context.
 final class TaskStores implements StoreContext {
-    /// Kafka's switch that has changelogs carry positions, so that restored stores and copies know how fresh they are.
+    /// Kafka's internal setting that adds positions to changelog records, so that restored and standby stores know
+    /// theirs.
     private static final String LOGS_POSITIONS = "__iq.consistency.offset.vector.enabled__";
     private static final long WAITING_BYTES_MIN = 4 << 20;
 
     private final StreamTask task;
     private volatile SubTopology sub;
-    private final Surroundings around;
+    private final TaskEnvironment around;
     private final File directory;
     private final boolean logsPositions;
     private final long waitingBytesMax;
@@ -66,10 +67,10 @@ final class TaskStores implements StoreContext {
     private final Map<String, StateStore> stores = new LinkedHashMap<>();
     private final Map<String, Restoring> restoring = new HashMap<>();
     private final Map<TopicPartition, Long> logged = new HashMap<>();
-    /// Of the library's stores on disk, by store.
+    /// The files of the built-in persistent stores, by store name.
     private final Map<String, StoreFiles> files = new LinkedHashMap<>();
     private final DistrustedStores distrusted;
-    /// As [CheckpointFiles#read] gives them, while the stores are being opened.
+    /// The offsets from Kafka Streams' checkpoint files. Set only while the stores are being opened.
     private Map<TopicPartition, Long> checkpointed;
     /// The name of the store that is being opened.
     private String opening;
@@ -79,7 +80,7 @@ final class TaskStores implements StoreContext {
 
     private record Restoring(ValueLayout layout, StateRestoreCallback restore, CommitCallback commit) {}
 
-    TaskStores(StreamTask task, SubTopology sub, Surroundings around) {
+    TaskStores(StreamTask task, SubTopology sub, TaskEnvironment around) {
         this.task = task;
         this.sub = sub;
         this.around = around;
@@ -123,7 +124,7 @@ final class TaskStores implements StoreContext {
         return changelog == null ? Set.of() : Set.of(new TopicPartition(changelog.name(), task.id().partition()));
     }
 
-    /// As in [StoreRecovery].
+    /// Returns a store's offsets from Kafka Streams' checkpoint files, or null if those do not vouch for the store.
     private Map<TopicPartition, Long> checkpointed(Set<TopicPartition> changelogs) {
         if (changelogs.isEmpty()) {
             // Kafka Streams writes no checkpoint for a task in which no store on disk has a changelog.
@@ -134,7 +135,7 @@ final class TaskStores implements StoreContext {
         return its.isEmpty() ? null : its;
     }
 
-    /// It looks at the directory, because not all stores have been built yet.
+    /// Whether any store with a changelog has files. It checks the directory, because not all stores are built yet.
     private boolean hasLoggedStoreOnDisk() {
         return sub.changelogs().keySet().stream().anyMatch(
                 each -> new File(directory, each).exists() || new File(directory, "rocksdb/" + each).exists());
@@ -144,14 +145,14 @@ final class TaskStores implements StoreContext {
         return distrusted.corruption();
     }
 
-    /// As [StreamTask#updateSources].
+    /// Updates the sub-topology with the topics that its source patterns currently match.
     void updateSources(SubTopology current) {
         sub = current;
     }
 
-    /// As [StreamTask#distrust].
+    /// Marks a store's files for deletion when the task closes.
     void distrust(String name) {
-        // Nobody knows which files belong to a store of the program's own.
+        // The files of a custom store are unknown, so the whole task directory is deleted.
         Path unknown = stores.get(name).persistent() ? directory.toPath() : null;
         distrusted.add(name, files.containsKey(name) ? files.get(name).directory() : unknown);
     }
@@ -165,7 +166,7 @@ final class TaskStores implements StoreContext {
         files.put(opening, its);
     }
 
-    /// Twice what makes a thread commit, which it can between two records only.
+    /// The limit is twice the size that triggers a commit, because a thread can commit only between records.
     @Override
     public long waitingBytesMax() {
         return waitingBytesMax;
@@ -181,34 +182,35 @@ final class TaskStores implements StoreContext {
         return bytes;
     }
 
-    /// Whether nothing is on disk but what was committed. Of a store that the program brings nobody knows.
+    /// Whether the files contain only committed writes. False with a custom persistent store, for which that is
+    /// unknown.
     boolean haveOnlyCommitted() {
         return files.values().stream().allMatch(StoreFiles::hasOnlyCommitted) && stores.values().stream()
                 .allMatch(each -> !each.persistent() || each.managesOffsets() && files.containsKey(each.name()));
     }
 
-    /// Writes the changes that wait, with the offsets that the changelogs are known to have reached.
+    /// Writes the stores' buffered changes, with their last known changelog offsets.
     void persist() {
         files.forEach((name, its) -> {
-            // A program may have closed a store itself, which has written its changes then.
+            // The application may have closed a store itself, and a closed store cannot be committed.
             if (stores.get(name).isOpen()) its.commit(offsets(name));
         });
     }
 
-    /// Drops changes since the last commit where a changelog says whether they count.
+    /// Drops the uncommitted writes of stores with a changelog, from which the valid ones are restored.
     void discard() {
         files.forEach((name, its) -> {
             if (sub.changelogs().containsKey(name)) its.discard();
         });
     }
 
-    /// Empty if the store has no changelog, or it is not known how far it has it.
+    /// Returns a store's changelog offset, or an empty map if it has no changelog or the offset is unknown.
     private Map<TopicPartition, Long> offsets(String store) {
         SubTopology.ChangelogTopic changelog = sub.changelogs().get(store);
         if (changelog == null) return Map.of();
         TopicPartition partition = new TopicPartition(changelog.name(), task.id().partition());
         Long offset = logged.get(partition);
-        // A store that begins a database has to tell it where the others are.
+        // Fall back to the saved offset, because a new segment must get the same offset as the existing ones.
         if (offset == null && files.containsKey(store)) offset = stores.get(store).committedOffset(partition);
         return offset == null ? Map.of() : Map.of(partition, offset);
     }
@@ -221,7 +223,7 @@ final class TaskStores implements StoreContext {
         return Collections.unmodifiableMap(stores);
     }
 
-    /// Lets changes go on that stores hold back. What one gives on may be held back by another.
+    /// Flushes all caches until none is dirty, because flushing one store can write to another store's cache.
     void release() {
         boolean released;
         do {
@@ -232,7 +234,7 @@ final class TaskStores implements StoreContext {
         } while (released);
     }
 
-    /// Drops what caches have.
+    /// Clears all caches without flushing them.
     void forget() {
         for (StateStore store : stores.values()) {
             if (store instanceof ManagedStore holding) holding.forget();
@@ -255,7 +257,7 @@ final class TaskStores implements StoreContext {
         }
     }
 
-    /// Puts records of a changelog back.
+    /// Applies changelog records to a store.
     void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
         StorePosition position = positions.get(name);
         task.meters.restored(records.size());
@@ -266,13 +268,14 @@ final class TaskStores implements StoreContext {
         });
     }
 
-    /// As [StreamTask#skipsExpired].
+    /// Whether [#expect] can speed up the restoration of this store.
     boolean skipsExpired(String name) {
         return segmentRestore(name) != null
                 || sub.stores().get(name) instanceof StoreBuild<?> own && own.isSearchableByTime();
     }
 
-    /// As [StreamTask#expect].
+    /// Passes an empty store a key from its changelog's tail, and returns the timestamp before which records have
+    /// expired.
     long expect(String name, byte[] key) {
         if (segmentRestore(name) instanceof SegmentRestore segments) segments.expect(key);
         return sub.stores().get(name) instanceof StoreBuild<?> own ? own.expiredBefore(key) : 0;
@@ -322,7 +325,7 @@ final class TaskStores implements StoreContext {
         return store.layout.stored(raw.value(), raw.timestamp(), raw.headers());
     }
 
-    /// The changelogs of this task's partition, and how far each store has them.
+    /// Returns each logged store's changelog partition and last applied offset.
     List<StreamTask.ChangelogState> changelogs() {
         List<StreamTask.ChangelogState> all = new ArrayList<>();
         sub.changelogs().forEach((name, changelog) -> {
@@ -407,7 +410,7 @@ final class TaskStores implements StoreContext {
     }
 
     @Override
-    public boolean isAtWork() {
+    public boolean isOnTaskThread() {
         return task.now.worker == Thread.currentThread() && !CommittedReads.areAsked();
     }
 
@@ -507,7 +510,7 @@ final class TaskStores implements StoreContext {
         return around.config().defaultTimestampExtractor();
     }
 
-    /// Made when somebody asks for it: tasks without persistent stores leave no trace.
+    /// Creates the directory on first use, so that tasks without persistent stores leave nothing on disk.
     @Override
     public File stateDir() {
         if (!directory.isDirectory() && !directory.mkdirs()) {

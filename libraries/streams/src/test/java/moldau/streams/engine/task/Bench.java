@@ -65,7 +65,7 @@ public final class Bench implements TaskOutput {
         StreamsConfig config = new StreamsConfig(settings);
         Set<TopicPartition> inputs = new HashSet<>();
         for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
-        StreamTask task = new StreamTask(new TaskId(sub.id(), partition), sub, inputs, new Surroundings(
+        StreamTask task = new StreamTask(new TaskId(sub.id(), partition), sub, inputs, new TaskEnvironment(
                 config, this, cache, directory, Map.of(), InstanceMetrics.unreported(Map.of())));
         try {
             task.open();

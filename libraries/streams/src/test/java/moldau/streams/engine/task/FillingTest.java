@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class FillingTest {
-    private static final String BEFORE = new CommittedText(17, Map.of("own", 5L)).write();
+    private static final String BEFORE = new CommitMetadata(17, Map.of("own", 5L)).write();
 
     @Test
     void itIsReadBesideWhatWasThereAndTakenAwayAgain() {
@@ -17,7 +17,7 @@ class FillingTest {
 
         assertEquals(filling, Filling.read(noted, 101_000));
         assertEquals(75, filling.percent());
-        assertEquals(17, CommittedText.read(noted).partitionTimeMs());
+        assertEquals(17, CommitMetadata.read(noted).partitionTimeMs());
         assertEquals(BEFORE, Filling.without(noted));
     }
 

@@ -5,7 +5,7 @@ import moldau.streams.engine.store.Times;
 
 /// The state machine of a thread's task handover when its instance closes. The thread announces that it is leaving, and
 /// keeps processing until other instances own its tasks, their state transfer stalls, or the time limit passes.
-final class Departure {
+final class Handover {
     /// The timeout of the handover's first rebalance. One that takes longer is presumably waiting for a dead member.
     private static final long ANSWER_MS = 5_000;
     /// The interval between rebalances during a handover. They are repeated because Kafka Streams members do not
@@ -41,7 +41,7 @@ final class Departure {
 
     /// @param patienceMs how long the handover may go without progress
     /// @param limitMs the maximum duration of the handover
-    Departure(long nowMs, long patienceMs, long limitMs) {
+    Handover(long nowMs, long patienceMs, long limitMs) {
         this.patienceMs = patienceMs;
         this.latestMs = Times.sum(nowMs, limitMs);
         progressed(nowMs);

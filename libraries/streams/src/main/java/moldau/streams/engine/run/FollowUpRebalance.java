@@ -5,7 +5,7 @@ import moldau.streams.engine.group.ThreadAssignment;
 
 /// Decides when a thread triggers a follow-up rebalance while its instance warms up tasks: at the time that the leader
 /// set, or as soon as the standby state has caught up.
-final class FollowUp {
+final class FollowUpRebalance {
     /// The initial backoff before an instance reports again that its standbys are ready, if it did not get their tasks.
     /// The leader may have seen them lagging at that moment. The backoff doubles each time.
     private static final long SAY_AGAIN_MS = 1_000;
@@ -33,9 +33,9 @@ final class FollowUp {
     }
 
     /// Whether to trigger the follow-up rebalance now. Returns true at most once per assignment.
-    boolean isDue(long wallMs, BooleanSupplier haveCopiesCaughtUp) {
+    boolean isDue(long wallMs, BooleanSupplier haveStandbysCaughtUp) {
         if (rejoinAtMs == ThreadAssignment.NEVER || wallMs < notBeforeMs) return false;
-        boolean isReady = haveCopiesCaughtUp.getAsBoolean() || wallMs >= sayAgainAtMs;
+        boolean isReady = haveStandbysCaughtUp.getAsBoolean() || wallMs >= sayAgainAtMs;
         if (!isReady && wallMs < rejoinAtMs) return false;
         hasSaidReady = isReady;
         rejoinAtMs = ThreadAssignment.NEVER;

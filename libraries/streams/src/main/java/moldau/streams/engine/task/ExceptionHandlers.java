@@ -17,7 +17,7 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.api.Record;
 
 /// Calls a task's exception handlers, applies their decisions, and sends their dead-letter records.
-final class Failures {
+final class ExceptionHandlers {
     private static final String NO_ANSWER = "The exception handler returned null instead of a response.";
 
     private final StreamTask task;
@@ -25,7 +25,7 @@ final class Failures {
     private final ProcessingExceptionHandler processing;
     private final ProductionExceptionHandler production;
 
-    Failures(StreamTask task, StreamsConfig config) {
+    ExceptionHandlers(StreamTask task, StreamsConfig config) {
         this.task = task;
         deserialization = config.deserializationExceptionHandler();
         boolean isAsked = !task.isGlobal()

@@ -27,7 +27,7 @@ import moldau.client.consumer.CommitFailedException;
 import moldau.streams.errors.StreamsException;
 
 /// Classifies client exceptions for a stream thread, both from plain clients and from those with Kafka's interfaces.
-final class Refusals {
+final class ClientErrors {
     private static final List<Class<?>> MIGRATIONS = List.of(CommitFailedException.class,
             IllegalGenerationException.class, UnknownMemberIdException.class, FencedInstanceIdException.class,
             ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
@@ -39,7 +39,7 @@ final class Refusals {
             IllegalStateException.class);
     private static final int CAUSES_MAX = 8;
 
-    private Refusals() {}
+    private ClientErrors() {}
 
     /// Whether the group coordinator or the transaction coordinator has fenced the thread.
     static boolean isMigration(Throwable failure) {
@@ -47,7 +47,7 @@ final class Refusals {
     }
 
     /// Whether a send failure is fatal to the thread, regardless of the exception handler.
-    static boolean isHopeless(Throwable failure) {
+    static boolean isFatal(Throwable failure) {
         return FATAL.stream().anyMatch(each -> isCausedBy(failure, each));
     }
 

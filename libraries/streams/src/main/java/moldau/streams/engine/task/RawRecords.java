@@ -3,8 +3,8 @@ package moldau.streams.engine.task;
 import moldau.client.consumer.ConsumerRecord;
 
 /// A helper for consumer records whose keys and values are still bytes.
-final class Raw {
-    private Raw() {}
+final class RawRecords {
+    private RawRecords() {}
 
     /// Returns a copy of a raw record with its deserialized key and value.
     static <K, V> ConsumerRecord<K, V> read(

@@ -3,7 +3,7 @@ package moldau.streams.engine.run;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 
 /// The callbacks through which stream threads report to their instance. They are called on the stream threads.
-interface ThreadWatch {
+interface ThreadListener {
     void changed(TaskLoop thread, ThreadState state);
 
     /// Returns the state that the thread last reported. Callable from any thread.
@@ -16,7 +16,7 @@ interface ThreadWatch {
     void standbysCaughtUp();
 
     /// Whether any thread's standby tasks have caught up since the last call.
-    boolean haveCopiesCaughtUp();
+    boolean haveStandbysCaughtUp();
 
     /// Reports a thread's failure, and returns the response of the uncaught exception handler.
     StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why);

@@ -13,9 +13,9 @@ import moldau.streams.processor.StateStore;
 /// @param cache the thread's cache budget
 /// @param directory the application's state directory, which contains the tasks' directories
 /// @param globalStores the global stores by name
-public record Surroundings(StreamsConfig config, TaskOutput output, Cache cache, File directory,
+public record TaskEnvironment(StreamsConfig config, TaskOutput output, Cache cache, File directory,
         Map<String, StateStore> globalStores, InstanceMetrics metrics) {
-    public Surroundings withOutput(TaskOutput other) {
-        return new Surroundings(config, other, cache, directory, globalStores, metrics);
+    public TaskEnvironment withOutput(TaskOutput other) {
+        return new TaskEnvironment(config, other, cache, directory, globalStores, metrics);
     }
 }

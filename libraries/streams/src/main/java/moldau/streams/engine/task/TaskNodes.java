@@ -8,11 +8,11 @@ import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 
 /// Makes the nodes of a task and connects them.
-final class Assembly {
+final class TaskNodes {
     private final Map<String, List<TaskStep>> children = new HashMap<>();
     private final List<TaskStep> steps = new ArrayList<>();
 
-    Assembly(StreamTask task, SubTopology sub) {
+    TaskNodes(StreamTask task, SubTopology sub) {
         Map<String, WorkContext> contexts = new HashMap<>();
         for (TopologyNode node : sub.nodes()) {
             TaskStep step = switch (node) {

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 /// Version 1 has no map, and version 2 only if something is in it.
 ///
 /// @param notes the processor metadata: named numbers that operators save across restarts
-record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
+record CommitMetadata(long partitionTimeMs, Map<String, Long> notes) {
     private static final byte VERSION = 2;
-    private static final CommittedText UNKNOWN = new CommittedText(-1, Map.of());
+    private static final CommitMetadata UNKNOWN = new CommitMetadata(-1, Map.of());
 
     String write() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -38,7 +38,7 @@ record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
     }
 
     /// Parses commit metadata. Empty or foreign metadata is not an error, and yields an unknown partition time.
-    static CommittedText read(String text) {
+    static CommitMetadata read(String text) {
         if (text == null || text.isEmpty()) return UNKNOWN;
         try {
             ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
@@ -53,7 +53,7 @@ record CommittedText(long partitionTimeMs, Map<String, Long> notes) {
                     notes.put(new String(key, StandardCharsets.UTF_8), bytes.getLong());
                 }
             }
-            return new CommittedText(partitionTimeMs, notes);
+            return new CommitMetadata(partitionTimeMs, notes);
         } catch (IllegalArgumentException | BufferUnderflowException
                 | NegativeArraySizeException _) {
             return UNKNOWN;

@@ -4,7 +4,7 @@ import moldau.client.TopicPartition;
 import moldau.streams.engine.task.StreamTask;
 
 /// The progress of restoring one store from its changelog.
-final class Replay {
+final class ChangelogRestore {
     /// The end offset of a standby store, which follows its changelog indefinitely.
     static final long NEVER = Long.MAX_VALUE;
 
@@ -19,7 +19,7 @@ final class Replay {
     long end;
     long count;
 
-    Replay(HeldTask held, StreamTask.ChangelogState log, long next, long end) {
+    ChangelogRestore(HeldTask held, StreamTask.ChangelogState log, long next, long end) {
         this.held = held;
         this.store = log.store();
         this.changelog = log.changelog();
