@@ -37,7 +37,7 @@ public final class PollLoop {
         parts.added().look();
         while (true) {
             inbox.runAll();
-            // First the group: what is given up now must not be handed out any more.
+            // Rebalances are handled first, so that no records of revoked partitions are returned.
             askGroup();
             fetching.beginTheRest();
             int taken = parts.handover().holdsRecordsBack() ? 0 : fetching.take(countMax, taker);
