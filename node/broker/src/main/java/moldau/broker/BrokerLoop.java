@@ -89,8 +89,8 @@ import moldau.wire.message.Api;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All that one loop of a broker runs: a shard with its partitions and components, and connections with
-/// clients. Put together before the start; lives on its loop after.
+/// Everything that one event loop of a broker runs: a shard with its partitions and components, and client connections.
+/// It is built before the broker starts, and is used only on its event loop afterwards.
 final class BrokerLoop {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLoop.class);
 
@@ -113,10 +113,10 @@ final class BrokerLoop {
     private final MissingStore missingStore;
     private ClientConnections connections;
 
-    /// What all loops of a broker have in common.
+    /// The parts that all event loops of a broker share.
     ///
-    /// @param tier null if there is none
-    /// @param locals of all loops, in their order: filled one after the other
+    /// @param tier null without remote storage
+    /// @param locals one for each event loop, in order; the list is filled as the loops are built
     record Common(
             World world, NodeSettings node, Needs needs, List<DataDirectory> directories, Shards shards,
                     LogOpener opener,
@@ -125,7 +125,8 @@ final class BrokerLoop {
             ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
             SlowNodes slowNodes) {}
 
-    /// @param settings hears of every change of the cluster before what copies does: throttles and the like
+    /// @param settings gets each metadata change before replication does, so that settings such as throttles are
+    ///     current
     BrokerLoop(Common common, int index, Component settings) {
         this.world = common.world();
         this.node = common.node();
@@ -181,12 +182,12 @@ final class BrokerLoop {
         return tier;
     }
 
-    /// As [MissingStore#unreadable]. On the loop.
+    /// Returns [MissingStore#unreadable]. Must be called on the event loop.
     List<String> partitionsWithoutStore() {
         return missingStore == null ? List.of() : missingStore.unreadable();
     }
 
-    /// On the loop.
+    /// Must be called on the event loop.
     FollowerFigures followerFigures() {
         return fetchers.figures();
     }
@@ -201,7 +202,7 @@ final class BrokerLoop {
         return tier == null ? null : tier.uploadFailure();
     }
 
-    /// On the loop; what it gives tells them on any thread.
+    /// Takes a snapshot of the remote storage metrics on the event loop. The result may report them on any thread.
     Consumer<Readings> tierFigures() {
         return tier == null ? _ -> {} : tier.figures();
     }
@@ -242,7 +243,8 @@ final class BrokerLoop {
         var states = new ShareStates(shard, common.shards(),
                 index -> common.locals().get(index).shares().coordinators(),
                 brokers, () -> creation.create(Set.of(CoordinatorTopics.SHARES)));
-        // A dead letter may wait long for its replicas, and acknowledgements are not to wait behind it.
+        // Dead letters have their own connections, so that acknowledgements do not queue behind a write that waits for
+        // replicas.
         var deadLetters = new DeadLetterSender(
                 shard, common.shards(), configs, brokers(needs, "dead-letters"), controller);
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
@@ -267,7 +269,7 @@ final class BrokerLoop {
         var self = new Fetchers.Self(
                 node.nodeId(), needs.brokerEpoch(), node.interBrokerListener(), copying(needs.network()));
         int loops = common.shards().count();
-        // Loops fetch side by side: together they are as many as asked for.
+        // Each event loop has its own fetchers, so num.replica.fetchers is divided among the loops.
         var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
                 configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
         components.add(fetchers);
@@ -285,7 +287,8 @@ final class BrokerLoop {
         return fetchers;
     }
 
-    /// Left to the system unless a size is given: on long ways Kafka's 64 KiB hold copies up.
+    /// Returns the network for replica fetchers. Unless the receive buffer's size is set, the operating system chooses
+    /// it, because Kafka's default of 64 KiB slows replication over links with high latency.
     private Network copying(Network network) {
         Settings settings = node.settings();
         return settings.isGiven(ReplicationSettings.REPLICA_SOCKET_RECEIVE_BUFFER_BYTES)
@@ -313,7 +316,8 @@ final class BrokerLoop {
         };
     }
 
-    /// Gives clients something to talk to: `table` needs all loops, so it comes last.
+    /// Sets up the handling of client connections. This is the last step, because the handlers in `table` need all
+    /// loops.
     void answer(Map<Api, Handler> table, Admission admission, Bill.Source bills) {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings(), world.memory()),
                 admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
@@ -345,17 +349,17 @@ final class BrokerLoop {
         return connections;
     }
 
-    /// Begins what goes by the clock. On the loop, as [#stop].
+    /// Starts the timers of the connections and components. Like [#stop], it must be called on the event loop.
     void start() {
         connections.start();
         components.start();
     }
 
-    /// Closes connections and ends all components; the logs stay open.
     LogUpkeep upkeep() {
         return upkeep;
     }
 
+    /// Closes the connections and stops all components. The logs stay open.
     void stop() {
         connections.stop();
         components.stop();

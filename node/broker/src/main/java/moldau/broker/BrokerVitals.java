@@ -26,9 +26,9 @@ import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.upkeep.StrayCleanup;
 
-/// What the broker side of a node tells of itself: its loops are asked all at once. Blocks.
+/// Collects a broker's metrics and health by querying all its event loops in parallel. The methods block.
 ///
-/// @param shared tell what belongs to no loop
+/// @param shared report the metrics that belong to no event loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
         RefusedTopics refusedTopics, MirrorBoard mirrors, StrayCleanup strays, List<Consumer<Readings>> shared) {
@@ -129,14 +129,14 @@ record BrokerVitals(
         return asked.stream().map(Asked::await).filter(Objects::nonNull).flatMap(List::stream).sorted().toList();
     }
 
-    /// Tells only what is counted of records and requests.
+    /// Reports only the counters of records and requests.
     ///
-    /// @return the partitions here; null if a loop does not answer
+    /// @return the figures of this broker's partitions, or null if an event loop does not respond
     List<PartitionFigures> glance(Readings to) {
         var asked = new ArrayList<Asked<List<PartitionFigures>>>();
         for (BrokerLoop loop : loops) asked.add(ask(loop, () -> PartitionFigures.of(loop.shard())));
         List<PartitionFigures> all = joined(asked);
-        // Afterwards: a loop counts a request when its answer has left, and has ended that turn by now.
+        // The counters are read last. A loop counts a request after sending the response, and has finished that by now.
         for (BrokerLoop loop : loops) {
             loop.shard().traffic().tell(to);
             loop.connections().meters().tell(to);
@@ -171,7 +171,7 @@ record BrokerVitals(
         }
     }
 
-    /// What is wrong here, in words.
+    /// Returns a message for each problem that makes this broker unhealthy.
     List<String> ailments() {
         var found = new ArrayList<String>();
         for (LogDir each : dirs.all()) {

@@ -23,8 +23,8 @@ import moldau.state.cluster.ClusterImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Listeners of a broker that come and go while it runs, as its dynamic `listeners` say (KIP-226). Those that stay,
-/// stay at their address until the next start. On the controller's loop.
+/// Opens and closes listeners of a running broker when its dynamic `listeners` setting changes (KIP-226). An existing
+/// listener keeps its address until the next restart. Runs on the controller's event loop.
 final class ListenerChanges {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerChanges.class);
 
@@ -40,7 +40,7 @@ final class ListenerChanges {
     private List<String> served;
     private boolean isOpening;
 
-    /// @param changed hears where this node listens from now on, for others to be told
+    /// @param changed gets the settings with the new listeners, so that they can be advertised
     ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners listeners, BrokerSide broker,
             Consumer<NodeSettings> changed) {
         this.world = world;
@@ -54,14 +54,14 @@ final class ListenerChanges {
         this.changed = changed;
     }
 
-    /// Follows what the cluster says of this node; costs nothing as long as that is the same.
+    /// Applies this node's dynamic `listeners` from the metadata. It is cheap if the node's settings have not changed.
     void look(ClusterImage image) {
         ConfigLayers now = configs.layers(image);
         if (now == seen || isOpening) return;
         seen = now;
         // Checking all settings takes tens of milliseconds, which a change of a throttle must not cost.
         if (listenersOf(now).equals(served)) return;
-        // What is wrong was let in by another release: all stays as it is.
+        // Another release may have accepted a value that is invalid here. The listeners then stay as they are.
         var read = NodeSettings.read(now.effective().given());
         if (read instanceof NodeSettings.Read.Bad bad) {
             LOG.warn("The dynamic setting listeners is ignored: {}", Printable.of(bad.message()));
@@ -115,7 +115,7 @@ final class ListenerChanges {
         });
     }
 
-    /// Reads its keys, which blocks.
+    /// Loads a listener's keys and security settings, which blocks.
     private void prepare(Listener listener, Settings settings, List<Listener> ready) {
         try {
             guards.add(listener, settings);

@@ -16,17 +16,18 @@ import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.security.Guards;
 import moldau.state.cluster.ClusterImage;
 
-/// What the controller's loop knows of its node.
+/// Gives [Vitals] the state that the controller's event loop owns.
 ///
-/// @param membership gives null without the role broker, and before it began to register
-/// @param ready whether clients can use the node
+/// @param membership supplies null if the node is no broker, or has not begun to register
+/// @param ready completes when clients can use the node
 record NodeCentre(
         NodeSettings settings, Clock clock, MetadataLog log, MetadataSide metadata, ClusterFeed feed,
         Supplier<Membership> membership, CompletableFuture<Void> ready, Guards guards)
         implements Vitals.Centre {
-    /// Longer than it takes to elect another leader.
+    /// The shortest time without a metadata commit that counts as a problem. It is longer than an election takes.
     private static final long SILENCE_MS_MIN = 15_000;
-    /// The leader commits something whenever nothing happened for `metadata.max.idle.interval.ms`.
+    /// How many times `metadata.max.idle.interval.ms` may pass without a commit. An idle leader commits once per
+    /// interval.
     private static final int SILENT_TIMES = 5;
     private static final int STARTING = 1;
     private static final int RUNNING = 3;

@@ -3,11 +3,11 @@ package moldau.broker;
 import moldau.state.cluster.Features;
 import moldau.wire.Errors;
 
-/// The cluster does not take this node as a broker. The message is for people.
+/// Thrown when this node cannot register as a broker. The message is meant for the operator.
 public final class NodeRefused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// @param why as the controller or we ourselves say it
+    /// @param why the reason, from the controller or from this node's own check
     NodeRefused(short error, String why) {
         super(text(error, why), null, false, false);
     }

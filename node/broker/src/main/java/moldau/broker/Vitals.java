@@ -29,10 +29,10 @@ import moldau.broker.share.QueueRoom;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.mirror.MirrorReport;
 
-/// What a node counts and how it fares, for whoever asks from outside. Everything here blocks its caller, and
-/// no loop for longer than it takes to copy a few numbers.
+/// A node's metrics and health, for callers outside the event loops. Every method blocks its caller, but occupies an
+/// event loop only for as long as it takes to copy a few numbers.
 public final class Vitals {
-    /// A loop that does not come to a question for so long is in trouble, and so are its clients.
+    /// An event loop that does not run a query within this time counts as stuck.
     private static final long PATIENCE_MS = 5_000;
     private static final String STUCK = "the metadata event loop is not responding";
     private static final Metric STATE = Metric.gauge("kafka.server", "KafkaServer", "BrokerState",
@@ -56,7 +56,8 @@ public final class Vitals {
     private final AuditFigures audit;
     private final Failovers failovers;
 
-    /// What the controller's loop knows. Asked there, but for `elections`.
+    /// The state that the controller's event loop owns. Call the methods on that loop, except `elections` and those
+    /// marked otherwise.
     interface Centre {
         /// On any thread.
         NodeSettings settings();
@@ -74,17 +75,17 @@ public final class Vitals {
 
         ElectionMeters elections();
 
-        /// Until the certificate of each listener ends. On any thread.
+        /// Returns the seconds until each listener's certificate expires. On any thread.
         Map<String, Long> certificateSeconds();
 
         /// Why listeners cannot check tokens. On any thread.
         List<String> missingKeys();
     }
 
-    /// How this node is placed in the cluster.
+    /// This node's state in the cluster.
     ///
-    /// @param state as Kafka numbers it
-    /// @param hindrance why clients should not be sent here, in words; null if they may
+    /// @param state the value of Kafka's `BrokerState` metric
+    /// @param hindrance why the node is not ready for clients, or null if it is ready
     record Standing(int state, String hindrance) {}
 
     private record Central(
@@ -108,7 +109,7 @@ public final class Vitals {
         this.containment = containment;
     }
 
-    /// A question to a loop that is under way.
+    /// A pending query to an event loop.
     record Asked<T>(String whom, CompletableFuture<T> answer) {
         static <T> Asked<T> ask(String whom, Loop loop, Supplier<T> question) {
             var answer = new CompletableFuture<T>();
@@ -122,7 +123,7 @@ public final class Vitals {
             return new Asked<>(whom, answer);
         }
 
-        /// @return null if it does not answer in time
+        /// @return null if the event loop does not respond in time
         T await() {
             return answer.completeOnTimeout(null, PATIENCE_MS, TimeUnit.MILLISECONDS).join();
         }
@@ -132,7 +133,7 @@ public final class Vitals {
         return Asked.ask("the metadata event loop", loop, question);
     }
 
-    /// Everything that is counted, as of now. What belongs to a loop that does not answer is left out.
+    /// Returns the current values of all metrics, except those of an event loop that does not respond.
     public Readings readings() {
         var to = new Readings();
         var asked = ask(() -> new Central(centre.quorum(), centre.metadataFigures(), centre.image(), centre.standing(),
@@ -162,12 +163,12 @@ public final class Vitals {
         return to;
     }
 
-    /// What is cheap enough to be asked every few seconds of a node with many partitions.
+    /// The metrics that are cheap enough to collect every few seconds, even on a node with many partitions.
     ///
     /// @param counted records and requests since the start
     /// @param image null if it may be out of date
-    /// @param partitions that are here; null if they are not known
-    /// @param certificateSeconds until that of each listener ends
+    /// @param partitions this broker's partitions, or null if they are not known
+    /// @param certificateSeconds the time until each listener's certificate expires
     /// @param queues the share partitions here that hold back records because of a limit
     public record Glance(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
             Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {}
@@ -186,7 +187,7 @@ public final class Vitals {
         return ask(centre::image).await();
     }
 
-    /// What is wrong with this node, in words; empty if it is well.
+    /// Returns a message for each problem that makes this node unhealthy.
     public List<String> ailments() {
         Asked<List<RefusedTopics.Refusal>> refused = refusedTopics();
         List<String> found = ownAilments();
@@ -259,7 +260,7 @@ public final class Vitals {
         return found;
     }
 
-    /// Why clients should not be sent here now, in words; empty if they may.
+    /// Returns a message for each reason why this node is not ready for clients.
     public List<String> hindrances() {
         var found = new ArrayList<String>();
         var standing = ask(centre::standing);

@@ -5,8 +5,8 @@ import java.util.List;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// The rules of compaction for batches that are not in a local log: the same as those of a [Cleaning]. First the dirty
-/// batches are noted, then all are sifted, in order and as often as wanted. One thread at a time.
+/// Applies the compaction rules of a [Cleaning] to batches that are not in a local log. First [#note] collects the keys
+/// of the dirty batches. Then [#sift] filters all batches in order, in any number of passes. Not thread-safe.
 public final class BatchSieve implements AutoCloseable {
     private final Cleaning.Limits limits;
     private final List<AbortedTransaction> aborted;
@@ -15,8 +15,8 @@ public final class BatchSieve implements AutoCloseable {
     private final Records records = Records.withinHeap();
     private CleanedTransactions transactions;
 
-    /// @param dirtyRecords no more are noted
-    /// @param aborted all that overlap the batches
+    /// @param dirtyRecords an upper bound on the records that [#note] will see
+    /// @param aborted all aborted transactions that overlap the batches
     public BatchSieve(
             Cleaning.Limits limits, long dirtyRecords, List<AbortedTransaction> aborted, long nowMs,
             long deleteRetentionMs) {
@@ -27,7 +27,7 @@ public final class BatchSieve implements AutoCloseable {
         rewind();
     }
 
-    /// The next batch is the first again.
+    /// Starts another pass from the first batch.
     public void rewind() {
         transactions = new CleanedTransactions(aborted);
     }
@@ -47,8 +47,8 @@ public final class BatchSieve implements AutoCloseable {
         }
     }
 
-    /// @param keepEmpty its header stays even if no record does
-    /// @return what stays of it, valid until the next call; null for nothing
+    /// @param keepEmpty whether to keep the batch's header even if no record stays
+    /// @return the compacted batch, valid until the next call; null if it is removed
     public ByteBuffer sift(Batch batch, boolean keepEmpty) {
         return cleaner.clean(batch, newest, transactions.mayDiscard(batch), keepEmpty);
     }

@@ -21,11 +21,11 @@ public final class ClosedSegment {
     private final ByteBuffer producers;
     private final List<AbortedTransaction> aborted;
 
-    /// What is said of a segment before it is copied.
+    /// A segment's metadata, which is recorded before its upload.
     ///
-    /// @param end the offset after it
+    /// @param end the offset after its last one
     /// @param newestMs its largest timestamp
-    /// @param history the log's epochs by their first offsets, up to its end
+    /// @param history the log's leader epochs by their first offsets, up to `end`
     public record Outline(
             long start, long end, int bytes, long newestMs, NavigableMap<Long, Integer> history, boolean hasAborts) {}
 
@@ -62,9 +62,9 @@ public final class ClosedSegment {
         return now == log && revision == log.health().revision();
     }
 
-    /// Shows all batches, each whole and checked: the copy is soon the only one there is. Blocks.
+    /// Passes all batches to `each`. They are verified, because the uploaded copy will soon be the only one. Blocks.
     ///
-    /// @throws DiskFault of kind ROTTEN at the first that is damaged, MISSING if the file is gone
+    /// @throws DiskFault of kind ROTTEN at the first corrupt batch, or MISSING if the file is gone
     public void read(Consumer<Batch> each) {
         try (Disk.File open = disk.open(file, Disk.Mode.READ)) {
             BatchScan scan = new BatchScan(WINDOW_BYTES).over(open, 0, outline.bytes, WINDOW_BYTES);

@@ -50,7 +50,7 @@ public final class Gap {
         return offset >= nextOffset && offset < endOffset;
     }
 
-    /// The file without which the next opening takes the segment as it is.
+    /// Returns the file that marks this gap. If an operator deletes it, the log is next opened without the gap.
     public Path marker() {
         return log.directory().child(segment.seal.name());
     }
@@ -112,7 +112,8 @@ public final class Gap {
         return flush;
     }
 
-    /// Lets readers pass. Whatever is still missing is given up, and whatever was appended has been flushed.
+    /// Ends the gap, so that reads succeed again. Records that are still missing are given up. The appended ones must
+    /// have been flushed.
     public void close() {
         assert isOpen() : this;
         if (segment.size(log.bench()) > 0) segment.seal(log.bench(), endOffset);

@@ -7,10 +7,10 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 
-/// Where the batches of a segment are good again behind bytes that are none: a batch whose length
-/// is damaged does not say where the next one begins. Blocks.
+/// Finds the next intact batch after corrupt bytes in a segment, where a damaged length no longer says where that batch
+/// begins. Blocks.
 ///
-/// A record may hold what looks like a batch. So only that counts from which batch follows batch up
+/// A record's value may look like a batch. So a position counts only if an unbroken chain of batches leads from there
 /// to the limit.
 final class GoodAgain {
     private static final int WINDOW_BYTES = 64 << 10;
@@ -18,14 +18,14 @@ final class GoodAgain {
     private static final int AT_MAGIC = 16;
     private static final int AT_CRC = 17;
     private static final int CRC_START = 21;
-    /// What is not there.
+    /// The result if no intact batch follows.
     static final int NOWHERE = -1;
 
     private final Disk.File file;
     private final int limit;
     private final BatchScan scan = new BatchScan(WINDOW_BYTES);
 
-    /// What a batch must be besides intact.
+    /// A further condition that a batch with a valid checksum must meet.
     interface Fits {
         boolean fits(Batch batch);
     }
@@ -36,7 +36,7 @@ final class GoodAgain {
         this.limit = limit;
     }
 
-    /// Finds the first position behind `damaged` where good batches begin.
+    /// Finds the first position after `damaged` at which intact batches begin.
     ///
     /// @return [#NOWHERE] if there is none
     int behind(int damaged, Fits fits) {
@@ -70,11 +70,10 @@ final class GoodAgain {
         return scan.isAtEnd();
     }
 
-    /// The header of a batch without records that takes the place of all that is at `[from, to)`,
-    /// whose records were deleted: so whoever walks the segment comes to what is behind. The bytes
-    /// after it stay.
+    /// Returns the header of an empty batch that spans the bytes `[from, to)`, whose records were deleted, so that a
+    /// scan of the segment skips them. Only the header has to be written.
     ///
-    /// @return null if there is no room for it
+    /// @return null if the range cannot hold such a batch
     static ByteBuffer blank(Disk.File file, int from, int to, long offset, long endOffset) {
         boolean fits = to - from >= Batch.HEADER_SIZE && endOffset - offset <= Integer.MAX_VALUE;
         if (!fits) return null;

@@ -66,7 +66,8 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
 
     /// Renames a log that a start found and that nobody has opened.
     public void takeFound(Disk disk, Path found, OpeningHints hints) {
-        // This marks a start that Apache Kafka has left in the checkpoint, so that an undelete does not believe it.
+        // This call marks a start offset that Apache Kafka has left in the checkpoint as one to ignore after an
+        // undelete.
         long firstLocal = disk.list(found).stream()
                 .mapToLong(each -> SegmentFiles.offset(each.name(), SegmentFiles.LOG))
                 .filter(base -> base >= 0).min().orElse(0);

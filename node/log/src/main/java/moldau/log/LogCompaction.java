@@ -29,7 +29,7 @@ final class LogCompaction {
         cleanEnd = syncedCleanEnd = offset > log.tip.endOffset() ? 0 : offset;
     }
 
-    /// All that an empty copy gets from now on is compacted up to where its original is now.
+    /// Gives an empty copy its original's clean end, because the batches that it will get are compacted up to there.
     void inheritFrom(Log original) {
         cleanEnd = syncedCleanEnd = original.cleanEnd();
     }

@@ -12,8 +12,8 @@ import java.util.NavigableMap;
 public final class LogTier {
     private final Log log;
 
-    /// Records below were deleted on purpose, by request or by retention. Whatever lies below goes from the tier, so
-    /// this never rises merely because this disk lacks something.
+    /// The offset below which records were deleted on purpose, by request or by retention. Remote segments below it are
+    /// deleted, so it never rises merely because this disk lacks records.
     long deletedBefore;
     private long copiedEnd;
 
@@ -25,7 +25,7 @@ public final class LogTier {
         this.log = log;
     }
 
-    /// For `log-start-offset-checkpoint`: right even while the topic's settings are not the newest.
+    /// Returns the value for `log-start-offset-checkpoint`, which is right even while the topic's settings are stale.
     public long deletedBefore() {
         return deletedBefore;
     }
@@ -55,7 +55,7 @@ public final class LogTier {
         return storedStart != TierStartFile.NONE && flushedStart < deletedBefore ? flushedStart : log.startOffset();
     }
 
-    /// All of the local log below is known to be in the tier.
+    /// Returns the offset below which the local log is known to be uploaded.
     public long copiedEnd() {
         return copiedEnd;
     }
@@ -65,7 +65,8 @@ public final class LogTier {
         copiedEnd = log.settings().tiering().isOn() ? offset : 0;
     }
 
-    /// The log was cut, and starts at `start` now. What it gets next may be another history.
+    /// Notes a truncation, after which the log starts at `start`. New records may diverge from the remote ones, so
+    /// nothing counts as uploaded.
     void cutTo(long start) {
         deletedBefore = log.settings().tiering().isOn() ? Math.min(deletedBefore, start) : start;
         copiedEnd = 0;
@@ -118,10 +119,10 @@ public final class LogTier {
         return isDue ? new ClosedSegment(log, segment, end) : null;
     }
 
-    /// Tells a log that was just emptied what happened before its start.
+    /// Gives a log that was just emptied the leader epochs and the producer state from before its start.
     ///
-    /// @param producers as [SegmentIndexes#producers] has them, as of the log's end
-    /// @throws Malformed if they are damaged; the log is as it was then
+    /// @param producers a producer snapshot as of the log's end
+    /// @throws Malformed if the snapshot is corrupt; the log is then unchanged
     public void continueFrom(NavigableMap<Long, Integer> history, ByteBuffer producers) {
         assert log.startOffset() == log.endOffset() : log.startOffset();
         var known = new Producers();
@@ -143,7 +144,7 @@ public final class LogTier {
         return log.settings().tiering().isOn() && deletedBefore < base && !log.snapshots.has(base) && !isOwed;
     }
 
-    /// No closed segment brings the snapshot of [#continueFrom] to the platter with it.
+    /// Adds the producer snapshot of [#continueFrom] to a flush, because no closed segment's flush includes it.
     void addUnsynced(Flush flush) {
         long base = log.segments.first().baseOffset;
         boolean counts = log.settings().tiering().isOn() && base >= log.recoveryPoint() && log.snapshots.has(base);

@@ -30,7 +30,8 @@ public final class Purges {
         endOffset = Math.min(stored == OffsetInName.NONE ? cleanEnd : stored, log.endOffset());
     }
 
-    /// The offset after the last tombstone or marker that was removed here, or from a log that this one has copied.
+    /// The offset after the last tombstone or marker that compaction has removed from this log, or from one that it was
+    /// replicated from.
     public long endOffset() {
         return endOffset;
     }
@@ -75,7 +76,8 @@ public final class Purges {
         count = original.count + 1;
     }
 
-    /// Other records take the offsets beyond the end after a truncation, or if an unfinished copy is elected.
+    /// Caps [#endOffset] at the log's end. After a truncation, or the election of an unfinished copy, later offsets get
+    /// other records.
     public void limitToLogEnd() {
         if (endOffset > log.endOffset() && !store(log.endOffset())) endOffset = log.endOffset();
     }

@@ -8,8 +8,8 @@ import java.util.NavigableMap;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 
-/// The files beside a segment as bytes in memory, for the tier: made from batches as they pass, and looked into. The
-/// formats are those of [OffsetIndex], [TimeIndex], [TxnIndex], [ProducerSnapshot] and [Epochs].
+/// Builds and searches a remote segment's indexes and snapshots in memory. The formats are those of [OffsetIndex],
+/// [TimeIndex], [TxnIndex], [ProducerSnapshot] and [Epochs].
 public final class SegmentIndexes {
     private static final int INTERVAL_BYTES = 4096;
 
@@ -48,12 +48,12 @@ public final class SegmentIndexes {
         indexedMs = newestMs;
     }
 
-    /// After the last batch.
+    /// Returns the offset index. Call this after the last batch.
     public ByteBuffer offsets() {
         return offsets.duplicate().flip();
     }
 
-    /// After the last batch.
+    /// Returns the time index. Call this after the last batch.
     public ByteBuffer times() {
         noteTime();
         return times.duplicate().flip();
@@ -120,8 +120,9 @@ public final class SegmentIndexes {
         return ProducerSnapshot.encode(open);
     }
 
-    /// @return `snapshot`
-    /// @throws Malformed if it is none
+    /// Validates a producer snapshot, and returns it.
+    ///
+    /// @throws Malformed if it is corrupt
     public static ByteBuffer producers(ByteBuffer snapshot) {
         ProducerSnapshot.decode(snapshot, new Producers());
         return snapshot;

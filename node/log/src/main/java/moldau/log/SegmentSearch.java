@@ -10,7 +10,7 @@ import moldau.wire.batch.Batch;
 ///
 /// @param limit the bytes of the segment that are written
 record SegmentSearch(Segment segment, Workbench bench, int limit) {
-    /// In place of a position, if the batches do not lead there.
+    /// Returned instead of a position if the batch cannot be found.
     static final int NOT_FOUND = -1;
 
     /// As [Segment#find].

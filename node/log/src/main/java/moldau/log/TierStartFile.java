@@ -86,8 +86,8 @@ final class TierStartFile {
         return disk.exists(directory.child(IGNORED + checkpoint));
     }
 
-    /// The entry stays in the checkpoint for a while, and segments leave the disk meanwhile. After a crash it would
-    /// then be below the first segment, and so be believed. The mark is an empty file, which needs no block.
+    /// Marks a checkpoint entry as not to be trusted. Otherwise it could fall below the first segment as local
+    /// retention goes on, and be believed after a crash. The mark is an empty file, which needs no block.
     private static void ignore(Disk disk, Path directory, long checkpoint) {
         for (Path each : disk.list(directory)) if (each.name().startsWith(IGNORED)) disk.delete(each);
         disk.open(directory.child(IGNORED + checkpoint), Disk.Mode.CREATE).close();

@@ -20,9 +20,8 @@ import moldau.status.GroupLag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The lag of groups, under the names of kafka_exporter, which has been giving it to those who watch Apache
-/// Kafka. It takes questions to other brokers: where they are slow to answer it is left out for once, and
-/// everything else is told.
+/// Reports consumer lag under the metric names of kafka_exporter. This needs requests to other brokers. If they are
+/// slow, the lag is left out of that scrape, and the other metrics are still reported.
 final class GroupLagMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLagMetrics.class);
     private static final long PATIENCE_MS = 4_000;
@@ -46,7 +45,7 @@ final class GroupLagMetrics {
     private CompletableFuture<GroupLag.Lags> asked;
     private long askedNanos;
     private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
-    /// The last answer was late: nobody waits for the next one, and who comes after it has it.
+    /// Whether the last query timed out. Scrapes then do not wait, and use a result only if it is ready.
     private volatile boolean isLate;
 
     GroupLagMetrics(NodeConnection cluster, int broker, Containment containment) {
@@ -65,7 +64,7 @@ final class GroupLagMetrics {
         return Metric.attribute("kafka", "consumergroup", name, help);
     }
 
-    /// Who asks while another one waits, or just after, gets the same answer.
+    /// Starts a query, unless one is running or has started recently, whose result is then shared.
     private synchronized CompletableFuture<GroupLag.Lags> ask() {
         boolean isOver = asked != null && asked.isDone() && System.nanoTime() - askedNanos > FRESH_NANOS;
         if (asked == null || isOver) {

@@ -10,9 +10,9 @@ import moldau.wire.Uuid;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 
-/// What a node keeps of what is fetched from it (KIP-227), as the one who fetches knows it: a request then
-/// names only partitions that are asked differently, or no more, and an answer only those with news. One
-/// request is under way at a time. No I/O here.
+/// The fetching side of an incremental fetch session (KIP-227). A request lists only the partitions that were added,
+/// changed or removed, and a response only those with changes. One request is in flight at a time. This class does no
+/// I/O.
 ///
 /// ```text
 ///   none ──all is named──► opened: id ──changes only──► next epoch ─► ...
@@ -20,14 +20,13 @@ import moldau.wire.message.FetchResponse;
 ///     └────── refused, lost, closed, or a partition has another member ◄──┘
 /// ```
 ///
-/// The other end goes on with what it knows of a partition. A follower's partition that begins another
-/// leader epoch must hear its high watermark again: it has another [Member] from then on, for which a new
-/// session is opened.
+/// The broker does not repeat what it has sent within a session, but a follower needs the high watermark again in each
+/// leader epoch. So the partition then gets a new [Member], which opens a new session.
 ///
 /// @param <M> what is known of a partition
 public final class FetchSession<M extends FetchSession.Member> {
     private final Map<Key, M> members = new LinkedHashMap<>();
-    /// Known to the other end, to be asked no more of it.
+    /// The partitions that the next request removes from the broker's session.
     private final Map<Key, M> forgotten = new LinkedHashMap<>();
     private int id;
     private int epoch;
@@ -39,9 +38,9 @@ public final class FetchSession<M extends FetchSession.Member> {
         private final String topic;
         private final Uuid topicId;
         private final Key key;
-        /// Where it is known what we ask; null before, and when it is asked no more.
+        /// The session that contains this partition, or null if none does.
         private FetchSession<?> session;
-        /// The other end has not heard of it in this session.
+        /// Whether the partition has not been sent in this session yet.
         private boolean isNew;
         private int round;
 
@@ -64,19 +63,19 @@ public final class FetchSession<M extends FetchSession.Member> {
             return key.partition;
         }
 
-        /// It is part of the request that is being made.
+        /// Records the partition's fetch parameters for the request that is being built.
         ///
-        /// @return whether something is asked differently than last time
+        /// @return whether they differ from those of the last request
         protected abstract boolean note(int bytesMax);
 
-        /// What [#note] noted.
+        /// Returns the request's entry with the parameters that [#note] has recorded.
         protected abstract FetchRequest.Partition row();
     }
 
     /// @param topic its id, or its name where it has none
     private record Key(Object topic, int partition) {}
 
-    /// Whether a request of this session named all it asks.
+    /// Whether the request is a full fetch, which lists all partitions and opens a session.
     public boolean isOpening() {
         return epoch == 0;
     }
@@ -89,12 +88,12 @@ public final class FetchSession<M extends FetchSession.Member> {
         return epoch;
     }
 
-    /// Who an answer is for.
+    /// Finds the member that a partition of a response belongs to.
     ///
-    /// @return null if it is not part of the session
+    /// @return null if the partition is not in the session
     public M member(FetchResponse.Topic topic, int partition) {
         if (!topic.topicId().isZero()) return members.get(new Key(topic.topicId(), partition));
-        // An older node: it answers by name, though we may know the id.
+        // An older broker responds with the topic's name, even if the member is stored under the topic id.
         M named = members.get(new Key(topic.topic(), partition));
         if (named != null) return named;
         for (M each : members.values()) {
@@ -103,9 +102,9 @@ public final class FetchSession<M extends FetchSession.Member> {
         return null;
     }
 
-    /// Completes a request: from now on exactly `ready` is asked.
+    /// Fills in a request, after which the session consists of exactly the partitions in `ready`.
     ///
-    /// @param bytes asked for of each
+    /// @param bytes the fetch size for each partition
     public FetchRequest request(FetchRequest request, List<M> ready, int bytes) {
         round++;
         if (parted) reset();
@@ -117,7 +116,7 @@ public final class FetchSession<M extends FetchSession.Member> {
 
     /// As [#request], but the session keeps its other members as they are, and does not look at them.
     ///
-    /// @param changed new members, and those that may be asked differently
+    /// @param changed new members, and those whose fetch parameters may have changed
     public FetchRequest requestChanges(FetchRequest request, List<M> changed, int bytes) {
         round++;
         boolean anew = isOpening() || parted;
@@ -171,7 +170,9 @@ public final class FetchSession<M extends FetchSession.Member> {
                 .withTopics(List.copyOf(rows.values())).withForgottenTopicsData(takeForgotten());
     }
 
-    /// @return whether the other end knows another member of this partition
+    /// Adds a member to the session.
+    ///
+    /// @return whether it replaces another member for the same partition, which requires a new session
     private boolean take(M one) {
         Member member = one;
         member.round = round;
@@ -180,7 +181,7 @@ public final class FetchSession<M extends FetchSession.Member> {
         member.session = this;
         M known = members.put(member.key, one);
         M left = forgotten.remove(member.key);
-        member.isNew = true; // another session may have asked it differently since it left
+        member.isNew = true; // Another session may have changed its parameters since it left.
         return known != null || left != null && left != one;
     }
 
@@ -214,10 +215,10 @@ public final class FetchSession<M extends FetchSession.Member> {
         return List.copyOf(rows.values());
     }
 
-    /// The request was taken. Id 0 says that the other end keeps no session.
+    /// Advances the session after a successful response. Session id 0 means that the broker keeps no session.
     ///
-    /// After a divergence the next request begins a session: the high watermark beside it is passed over,
-    /// as the log has to be cut first, and Apache's leaders tell it once.
+    /// After a diverging epoch, the next request opens a new session. The follower ignores that response's high
+    /// watermark, because it must truncate first, and Apache's leaders do not repeat it within a session.
     public void answered(FetchResponse answer) {
         for (FetchResponse.Topic topic : answer.responses()) {
             for (FetchResponse.Partition row : topic.partitions()) parted |= row.divergingEpoch().epoch() >= 0;
@@ -226,10 +227,9 @@ public final class FetchSession<M extends FetchSession.Member> {
         epoch = id == 0 ? 0 : epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
     }
 
-    /// The other end refused the request, because it dropped our session for another's sake, because it
-    /// began again, or for another reason.
+    /// Resets the session after a top-level error, for example because the broker has evicted the session or restarted.
     ///
-    /// @return whether a session ended by that, so that asking again at once is worth it
+    /// @return whether an established session was lost, in which case an immediate retry is worthwhile
     public boolean refused(short error) {
         boolean isLost = !isOpening();
         if (error == Errors.FETCH_SESSION_ID_NOT_FOUND) end();
@@ -237,7 +237,7 @@ public final class FetchSession<M extends FetchSession.Member> {
         return isLost;
     }
 
-    /// Begins again: with the next request the other end drops what it still has under our id.
+    /// Makes the next request a full fetch. It carries the old session id, so that the broker drops the old session.
     public void reset() {
         epoch = 0;
         parted = false;
@@ -246,7 +246,7 @@ public final class FetchSession<M extends FetchSession.Member> {
         members.clear();
     }
 
-    /// Nothing is known over there that could be named.
+    /// Resets the session and forgets its id, because the broker no longer has it.
     public void end() {
         reset();
         id = 0;

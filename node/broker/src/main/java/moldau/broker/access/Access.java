@@ -17,18 +17,19 @@ import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
 
-/// What the asker of one request may do, and what was decided about it.
+/// Authorizes the operations of one request, and collects the decisions for logging.
 public final class Access {
     private final ClusterImage image;
     private final Policy policy;
     private final Judge judge;
     private final Whom whom;
     private final Request request;
-    /// A plug-in logs what it allows by itself.
+    /// Whether allowed operations are logged too. This is false with an authorizer plug-in, which logs them itself.
     private final boolean logsAll;
     /// Null until there is something to report.
     private Decisions decisions;
-    /// Whether a page of the console asks by itself, so that a refusal is no event.
+    /// Whether the request is a read-only one from the console. Pages send those automatically, so denials are not
+    /// reported.
     private boolean isQuiet;
     private boolean isReplica;
 
@@ -42,7 +43,7 @@ public final class Access {
         this.logsAll = ofPlugin == null && Decisions.areAllLogged();
     }
 
-    /// Is told what the request asks, before any decision.
+    /// Takes note of the request's body. Must be called before any decision.
     public void about(moldau.wire.message.Request question) {
         isQuiet = ConsoleClient.hasSent(request) && !Changes.isOne(question);
     }
@@ -51,7 +52,7 @@ public final class Access {
         return request.isOfNode() ? new NodeJudge(usual) : usual;
     }
 
-    /// Whether a node's own client asks, and its principal has `ClusterAction`.
+    /// Whether the request comes from a node's own client whose principal has `ClusterAction`.
     public boolean isNode() {
         return judge instanceof NodeJudge node && node.hasClusterAction();
     }
@@ -67,12 +68,12 @@ public final class Access {
         if (image.topic(topicId) instanceof TopicImage topic) readable().mayRead(image, topic.name());
     }
 
-    /// Whether there is nothing that the asker may not do.
+    /// Whether the principal is a super user.
     public boolean isUnbounded() {
         return policy.superUsers().contains(whom.principal());
     }
 
-    /// Whether the asker is this principal, such as `User:alice`.
+    /// Whether the request comes from this principal, such as `User:alice`.
     boolean isOf(String principal) {
         return whom.principal().equals(principal);
     }
@@ -85,7 +86,7 @@ public final class Access {
         return isReplica;
     }
 
-    /// Which topics the asker may read, now and later.
+    /// Returns a check of which topics the principal may read. It can also be used with later metadata.
     public Request.Readable readable() {
         if (isReplica) return (_, _) -> true;
         if (policy.plugin() != null) {
@@ -107,7 +108,7 @@ public final class Access {
         return policy.autoCreates();
     }
 
-    /// Whether the asker may make a topic, by a right to the cluster or to its name.
+    /// Whether the principal has `Create` on the cluster or on this topic.
     public boolean mayCreate(String topic) {
         return sees(AclOperation.CREATE) || sees(AclOperation.CREATE, ResourceType.TOPIC, topic);
     }
@@ -120,20 +121,21 @@ public final class Access {
         return request.version();
     }
 
-    /// Whether a controller is asked and not a broker.
+    /// Whether the request arrived on a controller listener.
     boolean isAtController() {
         return request.listener().controller();
     }
 
     boolean may(AclOperation operation, ResourceType type, String name) {
-        // A plug-in is asked about reading in the same way as later by the handler, which must find the decision made.
+        // Read is checked with the same arguments as the handler uses later, so that it finds the plug-in's decision
+        // cached.
         if (isQuiet) return judge.allows(operation, type, name, operation == AclOperation.READ);
         if (judge.allows(operation, type, name, true)) return logged(true, operation, type, name);
         decisions().refused(new Decisions.Asked(operation, type, name));
         return false;
     }
 
-    /// As [#may]; to be refused this is no event, for nobody asked by name.
+    /// As [#may], but a denial is not audited, because the request did not name the resource.
     boolean sees(AclOperation operation, ResourceType type, String name) {
         return logged(judge.allows(operation, type, name, false), operation, type, name);
     }
@@ -155,7 +157,7 @@ public final class Access {
         return may(operation, ResourceType.TOPIC, name);
     }
 
-    /// @param id of what is not there: whoever asks may learn that
+    /// An unknown topic id is allowed, because any client may learn that it does not exist.
     boolean mayTopic(AclOperation operation, Uuid id) {
         TopicImage topic = image.topic(id);
         return topic == null || mayTopic(operation, topic.name());
@@ -169,12 +171,12 @@ public final class Access {
         return may(operation, ResourceType.TRANSACTIONAL_ID, id);
     }
 
-    /// Whether there may be a topic that can be written.
+    /// Whether the principal has `Write` on any topic.
     boolean mayWriteAny() {
         return judge.allowsAny(AclOperation.WRITE, ResourceType.TOPIC);
     }
 
-    /// Those of `operations` (a bit each, KIP-430) that the asker may do.
+    /// Returns the bits of `operations` (KIP-430) that the principal is authorized for.
     int operations(int operations, ResourceType type, String name) {
         if (operations < 0) return operations;
         int granted = 0;
@@ -188,9 +190,9 @@ public final class Access {
         return granted;
     }
 
-    /// Takes out of `rows` what may not be asked, each name looked up once.
+    /// Returns the authorized entries of `rows`, checking each once.
     ///
-    /// @param refused gets the answers of what was taken out
+    /// @param refused receives an error entry for each unauthorized one
     static <Q, A> List<Q> sift(List<Q> rows, Predicate<Q> may, Function<Q, A> refusal, List<A> refused) {
         var rest = new ArrayList<Q>(rows.size());
         for (Q row : rows) {

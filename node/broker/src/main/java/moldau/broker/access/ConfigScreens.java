@@ -15,7 +15,8 @@ import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.mirror.TopicMirror;
 
-/// Who may see and change settings: of topics and groups by their names, of all else with the cluster.
+/// Authorizes config requests. Topic and group configs need a permission on that resource, and all others on the
+/// cluster.
 final class ConfigScreens {
     private static final byte SET = 0;
 
@@ -29,8 +30,8 @@ final class ConfigScreens {
         };
     }
 
-    /// The settings that steer a mirror are the cluster's, although topics have them. With them, a topic's owner could
-    /// hold up a failover, accept a loss, make the topic writable too early, or have a failback join unrelated logs.
+    /// Changing a topic's mirror settings needs `AlterConfigs` on the cluster. Otherwise a topic's owner could hold up
+    /// a failover, accept a loss, make the topic writable too early, or have a failback join unrelated logs.
     static boolean mayName(Access access, Stream<String> topicSettings) {
         return topicSettings.noneMatch(TopicMirror::isMirrorSetting) || access.may(AclOperation.ALTER_CONFIGS);
     }
@@ -60,8 +61,8 @@ final class ConfigScreens {
                 .map(IncrementalAlterConfigsRequest.Config::name);
     }
 
-    /// Some tools write back all settings that they have read. A promoted topic keeps two of its mirror's for good,
-    /// and its owner must still be able to use such a tool.
+    /// Whether the request sets a permanent mirror setting to its current value. Some tools write back all settings
+    /// that they have read, and the owner of a promoted topic must still be able to use them.
     private static boolean repeats(Access access, String topic, String key, String value) {
         return TopicMirror.LASTING.contains(key) && value != null
                 && value.equals(access.image().config(ConfigResource.topic(topic)).get(key));
@@ -75,7 +76,7 @@ final class ConfigScreens {
         };
     }
 
-    /// Clients count on one answer for each.
+    /// Removes duplicates, because clients expect one result for each resource.
     private static <A> List<A> once(List<A> refused) {
         return List.copyOf(new LinkedHashSet<>(refused));
     }

@@ -20,11 +20,11 @@ import moldau.wire.message.OffsetForLeaderEpochResponse;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 
-/// Who may write, read and delete records.
+/// Authorizes the requests that write, read and delete records.
 final class DataScreens {
     private static final int PRODUCE_IDS = 13;
     private static final int FETCH_IDS = 13;
-    /// Of a batch: its attributes, and their bit for transactions.
+    /// The position of the attributes in a record batch, and their transactional bit.
     private static final int ATTRIBUTES_AT = 21;
     private static final int TRANSACTIONAL = 1 << 4;
 
@@ -49,7 +49,7 @@ final class DataScreens {
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
     }
 
-    /// What the batches are, not what the request says (KIP-679).
+    /// Whether any batch is transactional. The request's transactional id does not decide this (KIP-679).
     private static boolean isTransactional(ProduceRequest question) {
         for (ProduceRequest.Topic topic : question.topicData()) {
             for (ProduceRequest.Partition each : topic.partitionData()) {
@@ -61,8 +61,8 @@ final class DataScreens {
         return false;
     }
 
-    /// Followers and the quorum need a right to the cluster. What a consumer may read is looked at where it is
-    /// read: an incremental question does not name all that it is about. Here its refusals are written down.
+    /// Followers and the quorum need `ClusterAction`. A consumer's topics are checked when they are read, because an
+    /// incremental fetch does not list all of them. This method only records a consumer's denials for the log.
     static Screened fetch(Access access, FetchRequest question) {
         if (access.isAtController()) {
             return access.may(AclOperation.CLUSTER_ACTION) ? Screened.all(question)
@@ -110,7 +110,7 @@ final class DataScreens {
                 answer -> answer.withTopics(Access.both(answer.topics(), refused)));
     }
 
-    /// Followers ask, and consumers.
+    /// Followers need `ClusterAction`, and consumers need `Describe` on each topic.
     static Screened leaderEpoch(Access access, OffsetForLeaderEpochRequest question) {
         if (access.sees(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
         var refused = new ArrayList<OffsetForLeaderEpochResponse.Topic>(0);

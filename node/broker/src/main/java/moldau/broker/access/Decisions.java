@@ -108,7 +108,7 @@ public final class Decisions {
 
     private static String rule(Verdict verdict, boolean isAllowed) {
         if (verdict == null) return "Plugin";
-        // No ACL about the resource is what allows a node's own work: see NodeJudge.
+        // If the ACLs deny what was allowed, NodeJudge has allowed it as a node's own work.
         if (isAllowed && !verdict.isAllowed()) return "NodeWork";
         return switch (verdict.reason()) {
             case SUPER_USER -> "SuperUser";

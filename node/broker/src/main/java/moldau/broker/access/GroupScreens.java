@@ -35,7 +35,7 @@ import moldau.wire.message.Response;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
 
-/// Who may be in a group, see it, and move or delete what it committed.
+/// Authorizes the requests about the members, descriptions and committed offsets of groups.
 final class GroupScreens {
     private static final short REFUSED = Errors.GROUP_AUTHORIZATION_FAILED;
     private static final short TOPIC_REFUSED = Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -108,7 +108,7 @@ final class GroupScreens {
                         .toList(), refused)));
     }
 
-    /// Who may see the cluster sees all groups.
+    /// A principal with `Describe` on the cluster sees all groups.
     static Screened list(Access access, ListGroupsRequest question) {
         if (access.sees(AclOperation.DESCRIBE)) return Screened.all(question);
         return Screened.part(question, ListGroupsResponse.class, answer -> answer.withGroups(answer.groups().stream()
@@ -174,7 +174,7 @@ final class GroupScreens {
                         .toList(), refused)));
     }
 
-    /// Of each group what may be seen of it: asked for all topics, the others are left out.
+    /// Authorizes an OffsetFetch for several groups. If it asks for all topics, unauthorized ones are left out.
     private static Screened fetchMany(Access access, OffsetFetchRequest question) {
         var refused = new ArrayList<OffsetFetchResponse.Group>(0);
         var rest = Access.sift(question.groups(), group -> access.mayGroup(AclOperation.DESCRIBE, group.groupId()),
@@ -258,7 +258,7 @@ final class GroupScreens {
                         .map(group -> seen(access, group)).toList(), refused)));
     }
 
-    /// Whoever may not see all its assigned topics sees nothing of its members.
+    /// Replaces a group's description with an error unless the principal may describe all its assigned topics.
     private static ConsumerGroupDescribeResponse.Group seen(
             Access access, ConsumerGroupDescribeResponse.Group group) {
         for (var member : group.members()) {

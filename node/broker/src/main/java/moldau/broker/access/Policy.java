@@ -14,9 +14,9 @@ import moldau.state.cluster.ClusterImage;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
 
-/// What a node's settings say about access: who may do everything, and what holds where no rule is.
+/// A node's authorization settings: the super users, and whether a resource without ACLs is open to everyone.
 ///
-/// @param plugin decides in the place of all that; null without one
+/// @param plugin an authorizer plug-in that replaces the built-in one, or null
 /// @param autoCreates `auto.create.topics.enable`
 public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer plugin, boolean autoCreates) {
     /// @return null without an authorizer: then everybody may do everything
@@ -28,7 +28,7 @@ public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer pl
         return new Policy(superUsers, AccessSettings.isOpenWithoutAcl(settings), null, autoCreates);
     }
 
-    /// By the rules of the metadata.
+    /// Decides by the ACLs in the metadata.
     private record ByRules(Authorizer rules, Whom whom) implements Judge {
         @Override
         public boolean allows(AclOperation operation, ResourceType type, String name, boolean isNamed) {

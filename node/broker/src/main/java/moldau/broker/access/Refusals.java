@@ -66,8 +66,8 @@ import moldau.wire.message.UpdateRaftVoterResponse;
 import moldau.wire.message.VoteRequest;
 import moldau.wire.message.VoteResponse;
 
-/// The answers to who has not the right to the cluster that an api needs: the error of the whole, or in
-/// each row where there is none.
+/// Builds the CLUSTER_AUTHORIZATION_FAILED response of each API. If a response has no top-level error code, each entry
+/// gets the error.
 final class Refusals {
     private static final short REFUSED = Errors.CLUSTER_AUTHORIZATION_FAILED;
     private static final int ELECTION_ERROR = 1;

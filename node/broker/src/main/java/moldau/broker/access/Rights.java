@@ -53,26 +53,26 @@ import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.WriteTxnMarkersRequest;
 
-/// What each api needs, as in Kafka (KIP-11 and those after it): the one place where it is said. The
-/// compiler asks for a row when there is a new api.
+/// The permissions that each API requires, as in Kafka (KIP-11 and later). The switch is exhaustive, so a new API does
+/// not compile until it is listed here.
 public final class Rights {
     private Rights() {}
 
-    /// What an api needs.
+    /// The permission that an API requires.
     public sealed interface Right {
-        /// Nothing: to speak with a node and to say who one is.
+        /// No permission is required, for example to negotiate versions and to authenticate.
         enum None implements Right {
             NONE
         }
 
-        /// A right to the cluster, for the whole of a question.
+        /// The whole request requires one permission on the cluster.
         record OfCluster(AclOperation operation) implements Right {}
 
-        /// Rights to what a question names; `screen` tells what is left of it.
+        /// Each resource in the request requires a permission. `screen` removes the unauthorized ones.
         record OfNamed(Screen screen) implements Right {}
     }
 
-    /// Looks at one question.
+    /// Authorizes one request.
     @FunctionalInterface
     public interface Screen {
         Screened screen(Access access, Request question);
@@ -90,7 +90,7 @@ public final class Rights {
         return new Right.OfCluster(operation);
     }
 
-    /// @return what `api` needs
+    /// Returns the permission that `api` requires.
     public static Right of(Api api) {
         return switch (api) {
             case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, GET_TELEMETRY_SUBSCRIPTIONS, PUSH_TELEMETRY ->
@@ -174,20 +174,20 @@ public final class Rights {
                     ALTER_USER_SCRAM_CREDENTIALS, ELECT_LEADERS, UPDATE_FEATURES, UNREGISTER_BROKER,
                     UNREGISTER_CONTROLLER, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER -> cluster(AclOperation.ALTER);
 
-            // Tokens: whose they are and who may renew them, they say themselves.
+            // Delegation tokens. A token itself names its owner and renewers, so renewing and expiring need no ACL.
             case CREATE_DELEGATION_TOKEN -> named(CreateDelegationTokenRequest.class, TokenScreens::create);
             case DESCRIBE_DELEGATION_TOKEN -> named(DescribeDelegationTokenRequest.class, TokenScreens::describe);
             case RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN -> Right.None.NONE;
 
-            // What nodes ask of each other.
+            // Requests between nodes.
             case FETCH_SNAPSHOT, VOTE, BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH, UPDATE_RAFT_VOTER, ENVELOPE,
                     BROKER_REGISTRATION, BROKER_HEARTBEAT, CONTROLLER_REGISTRATION, ALLOCATE_PRODUCER_IDS,
                     ALTER_PARTITION, ASSIGN_REPLICAS_TO_DIRS -> cluster(AclOperation.CLUSTER_ACTION);
         };
     }
 
-    /// The keys are for whoever could set any password, or could read the keys in the metadata log. The end of
-    /// a backup is reported by somebody who has all that a backup needs on the cluster.
+    /// Reading SCRAM keys needs `Alter` or `ClusterAction`, which already allow setting any password or reading the
+    /// keys in the metadata log. Reporting a finished backup needs all cluster permissions that a backup needs.
     private static Screened scrams(Access access, DescribeUserScramCredentialsRequest question) {
         boolean isReport = question.backup() != null;
         boolean may = access.may(AclOperation.DESCRIBE) && (!isReport || access.may(AclOperation.DESCRIBE_CONFIGS))
@@ -196,7 +196,7 @@ public final class Rights {
         return may ? Screened.all(question) : Screened.refused(Refusals.whole(question, access.version()));
     }
 
-    /// What is left of a question.
+    /// Authorizes a request, and returns the part that may be handled.
     public static Screened screen(Right right, Access access, Request question) {
         return switch (right) {
             case Right.None _ -> Screened.all(question);

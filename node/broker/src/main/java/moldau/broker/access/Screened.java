@@ -4,11 +4,11 @@ import java.util.function.UnaryOperator;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// What is left of a question after its asker's rights were looked at: all of it, a part, or nothing.
+/// The result of authorizing a request: all of it, a part, or nothing may be handled.
 ///
-/// @param question what may be asked; null if nothing
-/// @param completed makes the whole answer of the handler's; null if that is the answer
-/// @param refusal the answer when nothing may be asked; else null
+/// @param question the authorized part of the request, or null if there is none
+/// @param completed turns the handler's response into the final one; null if no change is needed
+/// @param refusal the response if nothing is authorized, otherwise null
 public record Screened(Request question, UnaryOperator<Response> completed, Response refusal) {
     static Screened all(Request question) {
         return new Screened(question, null, null);
@@ -18,7 +18,7 @@ public record Screened(Request question, UnaryOperator<Response> completed, Resp
         return new Screened(null, null, refusal);
     }
 
-    /// @param type of the handler's answer
+    /// @param type the class of the handler's response
     static <A extends Response> Screened part(Request question, Class<A> type, UnaryOperator<A> completed) {
         return new Screened(question, answer -> completed.apply(type.cast(answer)), null);
     }

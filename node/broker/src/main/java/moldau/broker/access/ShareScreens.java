@@ -26,7 +26,7 @@ import moldau.wire.message.ShareGroupDescribeResponse;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
 import moldau.wire.message.ShareGroupHeartbeatResponse;
 
-/// Who may be in a share group, see it, and move or delete how far it is.
+/// Authorizes the requests about the members, descriptions and offsets of share groups.
 final class ShareScreens {
     private static final short REFUSED = Errors.GROUP_AUTHORIZATION_FAILED;
     private static final short TOPIC_REFUSED = Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -46,7 +46,7 @@ final class ShareScreens {
                 : Screened.refused(ShareGroupHeartbeatResponse.DEFAULT.withErrorCode(error));
     }
 
-    /// Topics are looked at when they are read, for a session outlives rights.
+    /// Checks only the group. Topics are checked when they are read, because ACLs can change during a session.
     static Screened fetch(Access access, ShareFetchRequest question) {
         return member(access, question, question.groupId(), ShareFetchResponse.DEFAULT.withErrorCode(REFUSED));
     }
@@ -55,7 +55,7 @@ final class ShareScreens {
         return member(access, question, question.groupId(), ShareAcknowledgeResponse.DEFAULT.withErrorCode(REFUSED));
     }
 
-    /// Without a group it is refused by its handler.
+    /// A request without a group id passes, because its handler rejects it.
     private static Screened member(Access access, Request question, String group, Response refusal) {
         return group == null || access.mayGroup(AclOperation.READ, group)
                 ? Screened.all(question) : Screened.refused(refusal);
@@ -70,7 +70,7 @@ final class ShareScreens {
                         refused)));
     }
 
-    /// Whoever may not see all its assigned topics sees nothing of its members.
+    /// Replaces a group's description with an error unless the principal may describe all its assigned topics.
     private static ShareGroupDescribeResponse.Group seen(Access access, ShareGroupDescribeResponse.Group group) {
         for (var member : group.members()) {
             var names = new ArrayList<String>();
@@ -83,7 +83,7 @@ final class ShareScreens {
                 access.operations(group.authorizedOperations(), ResourceType.GROUP, group.groupId()));
     }
 
-    /// Asked for all topics, those that may not be seen are left out; those asked for by name are refused.
+    /// Unauthorized topics are left out if the request asks for all topics, and get an error if it names them.
     static Screened describeOffsets(Access access, DescribeShareGroupOffsetsRequest question) {
         var refused = new ArrayList<DescribeShareGroupOffsetsResponse.Group>(0);
         var rest = Access.sift(question.groups(), group -> access.mayGroup(AclOperation.DESCRIBE, group.groupId()),
@@ -144,7 +144,7 @@ final class ShareScreens {
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
     }
 
-    /// What only brokers ask of share coordinators.
+    /// Authorizes the share state APIs, which only brokers send to share coordinators.
     static Screened state(Access access, Request question) {
         return access.may(AclOperation.CLUSTER_ACTION) ? Screened.all(question)
                 : Screened.refused(ShareStateMessages.response(question,

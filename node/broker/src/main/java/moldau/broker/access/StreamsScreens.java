@@ -12,14 +12,14 @@ import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 
-/// Who may be in a streams group, and see it.
+/// Authorizes the requests of streams groups.
 final class StreamsScreens {
     private static final short REFUSED = Errors.GROUP_AUTHORIZATION_FAILED;
     private static final short TOPIC_REFUSED = Errors.TOPIC_AUTHORIZATION_FAILED;
 
     private StreamsScreens() {}
 
-    /// The right to make internal topics is looked at when one is missing.
+    /// The permission to create internal topics is checked later, and only if one is missing.
     static Screened heartbeat(Access access, StreamsGroupHeartbeatRequest question) {
         if (!access.mayGroup(AclOperation.READ, question.groupId())) {
             return Screened.refused(GroupErrors.streamsGroupHeartbeat(REFUSED, null));
@@ -44,7 +44,7 @@ final class StreamsScreens {
                         refused)));
     }
 
-    /// Whoever may not see all its topics sees nothing of it.
+    /// Replaces a group's description with an error unless the principal may describe all topics of its topology.
     private static StreamsGroupDescribeResponse.Group seen(Access access, StreamsGroupDescribeResponse.Group group) {
         if (group.errorCode() != Errors.NONE) return group;
         var names = new ArrayList<String>();

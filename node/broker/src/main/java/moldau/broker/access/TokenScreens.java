@@ -8,7 +8,7 @@ import moldau.wire.message.CreateDelegationTokenResponse;
 import moldau.wire.message.DescribeDelegationTokenRequest;
 import moldau.wire.message.DescribeDelegationTokenResponse;
 
-/// Who may have delegation tokens made for others, and see theirs (KIP-373). One's own need no right.
+/// Authorizes creating and describing other users' delegation tokens (KIP-373). A user's own tokens need no ACL.
 final class TokenScreens {
     private TokenScreens() {}
 

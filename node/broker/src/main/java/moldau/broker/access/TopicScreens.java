@@ -25,7 +25,8 @@ import moldau.wire.message.DescribeTopicPartitionsResponse;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
-/// Who may see, make, change and delete topics. Whoever may not see one is not told whether it is there.
+/// Authorizes the requests that describe, create, change and delete topics. A principal that may not describe a topic
+/// does not learn whether it exists.
 final class TopicScreens {
     private static final short REFUSED = Errors.TOPIC_AUTHORIZATION_FAILED;
     private static final int ALWAYS_CREATES = 4;
@@ -42,7 +43,7 @@ final class TopicScreens {
                             .toList())));
         }
         boolean hasIds = question.topics().stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO));
-        // There is no answer to ids yet but that they are wrong.
+        // These versions do not support topic ids, so the handler only returns an error.
         if (hasIds && access.version() < IDS_SINCE) return Screened.all(question);
         var refused = new ArrayList<MetadataResponse.Topic>(0);
         boolean creates =
@@ -57,7 +58,7 @@ final class TopicScreens {
                 || question.includeClusterAuthorizedOperations();
         if (refused.isEmpty() && !asksForRights) return Screened.all(question);
         if (rest.isEmpty() && access.version() == 0) {
-            // An empty question would be one for all topics.
+            // In version 0, an empty list would ask for all topics.
             rest = List.of(MetadataRequest.Topic.DEFAULT.withName(""));
             return Screened.part(question.withTopics(rest), MetadataResponse.class, answer ->
                     answer.withTopics(refused));
@@ -66,7 +67,7 @@ final class TopicScreens {
                 authorized(access, answer.withTopics(Access.both(answer.topics(), refused))));
     }
 
-    /// A topic that is not there would be made.
+    /// Checks `Describe`, and also `Create` if the request would auto-create the topic.
     private static boolean mayNamed(Access access, String name, boolean creates) {
         if (!access.mayTopic(AclOperation.DESCRIBE, name)) return false;
         return !creates || access.image().topic(name) != null || access.sees(AclOperation.CREATE)
@@ -100,8 +101,8 @@ final class TopicScreens {
                 .withClusterAuthorizedOperations(ofCluster(access, answer.clusterAuthorizedOperations())));
     }
 
-    /// A question for all becomes one for those that may be seen: its answer comes in pages, and the cursor
-    /// names a topic.
+    /// A request for all topics is rewritten to list the authorized ones. Filtering the response would not do, because
+    /// it is paginated and its cursor names a topic.
     static Screened describePartitions(Access access, DescribeTopicPartitionsRequest question) {
         var refused = new ArrayList<DescribeTopicPartitionsResponse.Topic>(0);
         List<DescribeTopicPartitionsRequest.Topic> rest;
@@ -155,8 +156,8 @@ final class TopicScreens {
                 .withNumPartitions(-1).withReplicationFactor((short) -1).withConfigs(List.of());
     }
 
-    /// By id a topic keeps its name to itself, if it may not be seen. As in Apache Kafka, `Delete` on the cluster
-    /// covers every topic, even one whose own ACLs deny it.
+    /// A request by topic id does not reveal the name to a principal that may not describe the topic. As in Apache
+    /// Kafka, `Delete` on the cluster covers every topic, even one whose own ACLs deny it.
     static Screened delete(Access access, DeleteTopicsRequest question) {
         if (access.sees(AclOperation.DELETE)) return Screened.all(question);
         var refused = new ArrayList<DeleteTopicsResponse.Topic>(0);
@@ -176,8 +177,8 @@ final class TopicScreens {
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
     }
 
-    /// Who may see topics may learn that one is not there. A kept topic counts as there: it can be purged by its id,
-    /// and the controller may have undeleted it since this image.
+    /// `Describe` is enough to learn that a topic does not exist. A deleted topic that is still recoverable counts as
+    /// existing: it can be purged by its id, and the controller may have undeleted it since this image.
     private static boolean mayDelete(Access access, String name, Predicate<String> isThere) {
         return access.mayTopic(AclOperation.DESCRIBE, name)
                 && (!isThere.test(name) || access.mayTopic(AclOperation.DELETE, name));

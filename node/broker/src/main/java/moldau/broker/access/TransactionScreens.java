@@ -23,15 +23,15 @@ import moldau.wire.message.TxnOffsetCommitResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Who may write in transactions: with its transactional id, to its topics, for its group.
+/// Authorizes transactional requests by their transactional id, topics and group.
 final class TransactionScreens {
     private static final short REFUSED = Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
-    /// From this version on it is brokers who ask.
+    /// From this version on, only brokers send AddPartitionsToTxn.
     private static final int ADD_BY_BROKERS = 4;
 
     private TransactionScreens() {}
 
-    /// Whoever may write to some topic may do so without doubles (KIP-679).
+    /// A principal that may write to any topic may use an idempotent producer (KIP-679).
     static Screened initProducerId(Access access, InitProducerIdRequest question) {
         if (question.transactionalId() == null) {
             boolean may = access.mayWriteAny() || access.may(AclOperation.IDEMPOTENT_WRITE);
@@ -48,7 +48,7 @@ final class TransactionScreens {
                 .withErrorCode(error).withProducerId(-1).withProducerEpoch((short) -1));
     }
 
-    /// Asked by a client, one topic that is refused stops the others.
+    /// In a client's request, one unauthorized topic fails the others with OPERATION_NOT_ATTEMPTED.
     static Screened addPartitions(Access access, AddPartitionsToTxnRequest question) {
         if (access.version() >= ADD_BY_BROKERS) {
             return access.may(AclOperation.CLUSTER_ACTION) ? Screened.all(question)
@@ -103,7 +103,7 @@ final class TransactionScreens {
                 answer -> answer.withTopics(Access.both(answer.topics(), refused)));
     }
 
-    /// Coordinators ask, and tools that end what hangs.
+    /// Transaction coordinators need `ClusterAction`, and tools that abort hanging transactions need `Alter`.
     static Screened writeMarkers(Access access, WriteTxnMarkersRequest question) {
         if (access.sees(AclOperation.ALTER) || access.may(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
         WriteTxnMarkersResponse refusal = WriteTxnMarkersResponse.DEFAULT.withPaused(question.pause() == null ? null

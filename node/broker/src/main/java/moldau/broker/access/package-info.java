@@ -1,4 +1,3 @@
-/// What each api needs, and what becomes of a question whose asker has not all of it. [Rights] has a row
-/// for each api; [Screened] is what the row makes of a question. `api.Guarded` stands before the handlers
-/// and asks here, if the node has an authorizer: without one nothing of this is made or called.
+/// Authorization of requests. [Rights] lists the permissions of each API, and [Screened] is the result for one request.
+/// `api.Guarded` wraps the handlers and calls this package if the node has an authorizer.
 package moldau.broker.access;

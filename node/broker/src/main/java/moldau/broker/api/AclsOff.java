@@ -19,18 +19,18 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 
-/// Rules of who may do what, on a node without an authorizer: switched off, in the words that tools
-/// know and take for an answer, where a missing api is an error to them (KIP-140).
+/// Answers the ACL APIs with SECURITY_DISABLED on a node without an authorizer (KIP-140). Tools recognize that
+/// response, whereas an unsupported API makes them fail.
 final class AclsOff {
     private static final String WHY = "No Authorizer is configured. To use ACLs, set authorizer.class.name on every"
             + " node.";
 
     private AclsOff() {}
 
-    /// Switched off, or handled: without an authorizer there are no rules, and a plug-in keeps its own.
+    /// Registers the handlers of the ACL APIs, for an authorizer plug-in, the built-in authorizer, or none.
     ///
     /// @param policy null without an authorizer
-    /// @param controller decides their changes
+    /// @param controller receives the changes of the built-in authorizer's ACLs
     static void into(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, ControllerChannel controller) {
         if (policy != null && policy.plugin() != null) {

@@ -23,7 +23,7 @@ import moldau.wire.message.Response;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Stands before the handlers of changes on a node with an audit log, and before [Guarded], so that it sees the whole
+/// Wraps the handlers of changes on a node with an audit log. It runs before [Guarded], so that it sees the whole
 /// request and the whole response. A change is thus recorded by the node that its client talks to.
 final class Audited implements Handler {
     private final Handler handler;
@@ -53,7 +53,7 @@ final class Audited implements Handler {
         else handler.handle(request, responder);
     }
 
-    /// Whether the request of this responder gets its entries here, also if it is refused.
+    /// Whether this class writes the audit entries for the responder's request, including those for denials.
     static boolean watches(Responder responder) {
         return responder instanceof Watched;
     }
@@ -74,7 +74,7 @@ final class Audited implements Handler {
             return;
         }
         handler.handle(request, watched);
-        // The controller records what a node asks for itself.
+        // The controller audits the requests that a node sends in its own name.
         if (request.asker() == Asker.SELF) open.withdraw();
     }
 

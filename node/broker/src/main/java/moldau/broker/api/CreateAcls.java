@@ -44,7 +44,8 @@ final class CreateAcls implements Handler {
                 request.callback(answer -> responder.send(completed((CreateAclsResponse) answer, problems)::write)));
     }
 
-    /// A result has no name, so each must stand where its ACL stood in the request.
+    /// Merges the controller's results with the local errors in the request's order, because results match ACLs by
+    /// position.
     private static CreateAclsResponse completed(CreateAclsResponse answer, List<Problem> problems) {
         Iterator<CreateAclsResponse.Creation> decided = answer.results().iterator();
         var results = new ArrayList<CreateAclsResponse.Creation>();

@@ -21,15 +21,16 @@ import moldau.wire.message.DescribeDelegationTokenResponse;
 import moldau.wire.message.ExpireDelegationTokenResponse;
 import moldau.wire.message.RenewDelegationTokenResponse;
 
-/// Delegation tokens (KIP-48) are for those who have proved who they are, and not by a token: it must not beget
-/// others (T26). With single sign-on, a bearer token begets none either, because access must end when it expires.
+/// Handles delegation token requests (KIP-48). The client must be authenticated, and not by a delegation token, so that
+/// one token cannot create others (T26). With single sign-on, a bearer token cannot create any either, because access
+/// must end when it expires.
 final class DelegationTokens {
     private final TokenRules rules;
     private final boolean isSingleSignOn;
     private final Forwarded forwarded;
     private final Function<Loop, ClusterImage> images;
 
-    /// @param images what is in force, for the loop a request came in on
+    /// @param images returns the current metadata of an event loop
     DelegationTokens(Settings settings, ControllerChannel controller, Function<Loop, ClusterImage> images) {
         this.rules = TokenSettings.of(settings);
         this.isSingleSignOn = OidcSettings.isOn(settings);

@@ -8,11 +8,11 @@ import moldau.state.cluster.AclFilter;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.DescribeAclsRequest;
 
-/// The access rules that a filter finds (KIP-140), from the image.
+/// Handles DescribeAcls (KIP-140) from the metadata image.
 final class DescribeAcls implements Handler {
     private final Function<Loop, ClusterImage> images;
 
-    /// @param images as of now, on a loop
+    /// @param images returns the current metadata of an event loop
     DescribeAcls(Function<Loop, ClusterImage> images) {
         this.images = images;
     }

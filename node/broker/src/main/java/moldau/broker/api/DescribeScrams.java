@@ -9,14 +9,15 @@ import moldau.state.cluster.Scrams;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 
-/// Which users log in by SCRAM (KIP-554).
+/// Handles DescribeUserScramCredentials (KIP-554).
 ///
-/// @param images what is in force, for the loop a request came in on
+/// @param images returns the current metadata of an event loop
 record DescribeScrams(Function<Loop, ClusterImage> images) implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         var body = Bodies.read(request, DescribeUserScramCredentialsRequest::read);
-        // The report of a backup has an entry of its own, which must not cover up a reading of keys.
+        // A request that reports a backup returns no credentials, because its audit entry would not show that keys were
+        // read.
         responder.send((body.backup() != null ? DescribeUserScramCredentialsResponse.DEFAULT
                 : Scrams.describe(images.apply(request.loop()), body))::write);
     }

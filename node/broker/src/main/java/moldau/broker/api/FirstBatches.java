@@ -41,8 +41,8 @@ public final class FirstBatches {
         }
     }
 
-    /// Whether a topic of this name existed before. Its producers go on counting in the new topic, and librdkafka's
-    /// fail for good if they are refused for that.
+    /// Whether a topic of this name existed before. Its producers continue their sequence numbers in the new topic, and
+    /// librdkafka treats a rejection of those as fatal.
     boolean isCreatedAgain(String topic) {
         return whenDeleted(topic) != null;
     }

@@ -26,8 +26,8 @@ import moldau.wire.message.Api;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Response;
 
-/// Stands before a handler on a node with an authorizer: what the asker may not ask is taken out of the
-/// question and answered here; the handler gets the rest, and never learns who asked.
+/// Wraps a handler on a node with an authorizer. It removes the unauthorized parts of a request and answers them with
+/// errors, so that the handler need not know the principal.
 final class Guarded implements Handler {
     private final Api api;
     private final Handler handler;
@@ -45,14 +45,14 @@ final class Guarded implements Handler {
         this.right = Rights.of(api);
     }
 
-    /// The same table, guarded if there is an authorizer.
+    /// Wraps the handlers of the table if there is an authorizer.
     ///
-    /// @param policy null without one
-    /// @param images as of now, on a loop
-    /// @param audit is told of refusals
+    /// @param policy null without an authorizer
+    /// @param images returns the current metadata of an event loop
+    /// @param audit records denials
     static Map<Api, Handler> all(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Audit audit) {
-        // The audit log needs passes too, to tell a node's schema registry from a client that takes its name.
+        // The audit log needs each NodePass too, to tell a node's schema registry from a client that takes its name.
         if (policy == null && !audit.isOn()) return table;
         var guarded = new EnumMap<Api, Handler>(Api.class);
         table.forEach((api, handler) -> guarded.put(api, policy == null || Rights.of(api) instanceof Rights.Right.None
@@ -141,7 +141,7 @@ final class Guarded implements Handler {
         }
     }
 
-    /// The body stays as it was for the handler.
+    /// Parses the request without consuming its body, which the handler reads again.
     private moldau.wire.message.Request read(Request request) {
         return api.readRequest(request.reader(), request.version());
     }
@@ -152,7 +152,7 @@ final class Guarded implements Handler {
         return ByteBuffer.wrap(out.toBytes());
     }
 
-    /// Who wants no answer learns by the end of the connection that something went wrong (behaviour 51).
+    /// Sends the error response. A producer with `acks=0` gets no response, so its connection is closed instead.
     private static void refuse(moldau.wire.message.Request question, Response refusal, Responder responder) {
         if (question instanceof ProduceRequest it && it.acks() == 0) {
             responder.close("the client produced with acks=0 and is not authorized");

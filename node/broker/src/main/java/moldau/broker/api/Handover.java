@@ -89,7 +89,8 @@ final class Handover {
         copies = null;
     }
 
-    /// The order of batches matters, so they are refused if the mailbox is full: an insisted task may be overtaken.
+    /// Sends batches to their event loop, or fails them if its mailbox is full. [Loop#insist] is not used, because it
+    /// may reorder tasks.
     private void post(Loop owner, List<Batch> parcel) {
         if (owner.post(() -> all[owner.index()].write(parcel))) return;
         for (Batch each : parcel) {

@@ -13,28 +13,28 @@ import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.record.StreamsGroupTopologyValue.TopicInfo;
 
-/// Makes the repartition topics and changelogs of streams groups through the controller. Nobody waits for that: members
-/// hear with later heartbeats that the topics are there, or why not. On one loop.
+/// Creates the repartition and changelog topics of streams groups through the controller. No request waits for this:
+/// later heartbeats tell the members the result. Each event loop has its own instance.
 final class InternalTopicCreation {
     private static final int VERSION = 7;
     private static final int TIMEOUT_MS = 30_000;
-    /// After a refusal the controller is left in peace for so long.
+    /// The backoff after the controller has refused to create a topic.
     private static final int RETRY_MS = 2_000;
-    /// And its reason is told for so long, if nobody asks again.
+    /// How long the reason for a refusal is remembered if no member triggers another attempt.
     private static final int REMEMBER_MS = 60_000;
 
     private final ControllerChannel controller;
     private final Map<String, Attempt> attempts = new HashMap<>();
 
-    /// @param refusal of the last attempt that has ended; empty if there was none
+    /// @param refusal the error message of the last finished attempt, or empty
     private record Attempt(long retryAtMs, String refusal) {}
 
     InternalTopicCreation(ControllerChannel controller) {
         this.controller = controller;
     }
 
-    /// @param request of a member, whose rights count and whose quota pays
-    /// @return sentences on what keeps topics from being made, each after a space; empty if nothing is known to
+    /// @param request a member's heartbeat, whose permissions and quota apply
+    /// @return sentences that say why topics cannot be created, each with a leading space; empty if no reason is known
     String create(List<TopicInfo> missing, Request request, Shard shard) {
         long nowMs = shard.clock().nowMs();
         attempts.values().removeIf(each -> each.retryAtMs + REMEMBER_MS < nowMs);

@@ -7,10 +7,10 @@ import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.storage.LogMoves;
 
-/// What handlers find on each shard beside its partitions. A list has one for each, in the shards' order; what
-/// is in it may be used on that shard's loop alone.
+/// The coordinators and other services of one shard that handlers use. They may be used only on that shard's event
+/// loop. Lists of these are indexed by shard.
 ///
-/// @param participation says whether the shard's partitions take part in a transaction
+/// @param participation verifies that the shard's partitions are part of a transaction
 public record Local(
         Configs configs, GroupCoordinators groups, ProducerIds producerIds, TransactionCoordinators transactions,
         Participation participation, LogMoves moves, ShareLoop shares) {}

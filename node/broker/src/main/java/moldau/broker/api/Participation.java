@@ -26,11 +26,11 @@ import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
 import moldau.wire.message.Response;
 
-/// Whether partitions of one shard take part in the transactions that are written to them (KIP-890). What
-/// comes too late would otherwise open a transaction that nobody ends. On the shard's loop.
+/// Checks with the transaction coordinator that a partition is part of a transaction before it is written to (KIP-890).
+/// Otherwise a delayed batch could open a hanging transaction. Runs on the shard's event loop.
 ///
-/// A producer of today leaves it to the leader to have the partition added; an older one has done that
-/// itself, and the leader only verifies it.
+/// For newer producers, the leader adds the partition to the transaction. Older producers add it themselves, and the
+/// leader only verifies that.
 public final class Participation {
     private static final Metric FAILURES = Metric.meter("kafka.server", "AddPartitionsToTxnManager",
             "VerificationFailureRate", "Transactional writes whose partition could not be verified or added");
@@ -49,10 +49,10 @@ public final class Participation {
     private final ArrayList<Asking> asking = new ArrayList<>();
 
     /// @param isVerifying whether older producers' partitions are verified
-    /// @param pauseMsMax between two tries while the transaction before is still ending
-    /// @param wholeMsMax for all of them together
+    /// @param pauseMsMax the longest backoff between retries after CONCURRENT_TRANSACTIONS
+    /// @param wholeMsMax the time limit for all retries together
     public record Patience(BooleanSupplier isVerifying, int pauseMsMax, int wholeMsMax) {
-        /// @param now what holds at the moment
+        /// @param now supplies the current dynamic settings
         public static Patience of(Settings settings, Supplier<Settings> now) {
             return new Patience(
                     () -> now.get().get(TransactionSettings.TRANSACTION_PARTITION_VERIFICATION_ENABLE),
@@ -61,21 +61,21 @@ public final class Participation {
         }
     }
 
-    /// What wants to write.
+    /// A transactional producer that wants to write.
     ///
-    /// @param add whether to make the partition a part, as opposed to: be one
+    /// @param add whether to add the partition to the transaction, rather than only verify it
     record Writer(String transactionalId, long producerId, short epoch, boolean add) {}
 
     interface Verdict {
-        /// @param error [Errors#NONE] if it may be written, now
+        /// @param error [Errors#NONE] if the batch may be appended now
         void is(short error);
     }
 
-    /// It is the guard of its own question, whose writers retry if that fails.
+    /// A pending request to the transaction coordinator. If a bug fails it, the waiting writes get a retriable error.
     private final class Asking implements Requester {
         final Partition partition;
         final Writer writer;
-        /// What the same producer wants to write meanwhile waits as well, and keeps its order.
+        /// The callbacks of the waiting writes. Later writes of the same producer queue here to keep their order.
         final ArrayDeque<Verdict> verdicts = new ArrayDeque<>(1);
         final long beganNanos;
         final long deadlineNanos;
@@ -102,7 +102,7 @@ public final class Participation {
         }
     }
 
-    /// @param locals of all shards, whole before the first request
+    /// @param locals one for each shard; the list is complete before the first request
     /// @param isInTouch whether the controller has recently confirmed that this broker is not fenced
     public Participation(Shard shard, Shards shards, List<Local> locals, Brokers brokers, Patience patience,
             BooleanSupplier isInTouch) {
@@ -126,7 +126,8 @@ public final class Participation {
         return isInTouch.getAsBoolean();
     }
 
-    /// Says, at once or at the end of a turn, whether `writer` may write to a partition we lead.
+    /// Decides whether `writer` may write to a partition that this broker leads. The callback runs immediately, or at
+    /// the end of an event loop iteration.
     void ask(Partition partition, Writer writer, Verdict verdict) {
         boolean known = continues(partition, writer.producerId(), writer.epoch());
         // A broker that may be fenced verifies whatever the setting says, because the topic may have been deleted.
@@ -136,7 +137,7 @@ public final class Participation {
             return;
         }
         for (Asking each : asking) {
-            // The answer to an old question was lost with a coordinator that a bug has ended.
+            // A request this old has lost its response, because a bug has stopped the coordinator.
             if (shard.clock().nowNanos() - each.deadlineNanos > LOST_NANOS) {
                 shard.loop().atTurnEnd(each.task(() -> conclude(each, Errors.COORDINATOR_NOT_AVAILABLE)));
             }
@@ -151,9 +152,9 @@ public final class Participation {
         asked.run(() -> ask(asked));
     }
 
-    /// A producer's transaction ended in a partition: what of it was not written yet comes too late.
+    /// Notes a producer's transaction marker, so that writes of that transaction which still wait here are rejected.
     ///
-    /// @param epoch of the marker: since KIP-890 that of the producer's next transaction
+    /// @param epoch the marker's epoch, which since KIP-890 is that of the producer's next transaction
     void ended(Partition partition, long producerId, short epoch) {
         for (Asking each : asking) {
             Writer writer = each.writer;
@@ -205,7 +206,7 @@ public final class Participation {
             asked.pauseNanos = Math.min(2 * asked.pauseNanos, patience.pauseMsMax() * 1_000_000L);
             return;
         }
-        // The answer may come from within an append, and what waits for it appends.
+        // The result may arrive during an append. The waiting writes append too, so they are deferred.
         shard.loop().atTurnEnd(asked.task(() -> conclude(asked, error)));
     }
 

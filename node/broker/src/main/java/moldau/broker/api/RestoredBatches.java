@@ -62,7 +62,7 @@ final class RestoredBatches {
 
     /// @return null if the batches may be appended
     private static Restored check(Shard shard, Partition partition, Restore restore) {
-        // The leader may not have heard of the topic, or of its mark, yet.
+        // This broker's metadata may not show the topic yet, or not that it is being restored.
         if (partition == null || !partition.isLeader() || !partition.isRestoring()) {
             return error(Errors.NOT_LEADER_OR_FOLLOWER, null);
         }

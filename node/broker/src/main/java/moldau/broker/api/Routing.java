@@ -12,14 +12,14 @@ import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.cluster.TopicImage;
 
-/// The way to the coordinators that live on the partitions of one internal topic: from a key, such as a
-/// group's id, to the loop of its partition, and back with the answer.
+/// Routes requests to the coordinators of one internal topic. A key, such as a group id, selects the partition and thus
+/// the event loop, and the result returns to the requester's loop.
 final class Routing {
     private final int nodeId;
     private final Shards shards;
     private final String topic;
 
-    /// Goes on where the coordinator is, if this broker has it.
+    /// A callback that runs on the event loop of the coordinator's partition.
     interface There {
         void at(Shard shard, int partition);
     }
@@ -37,7 +37,7 @@ final class Routing {
         else to(requester, CoordinatorTopics.partitionOf(key, image.partitionCount()), there, refused);
     }
 
-    /// As the other, to one of [#ownPartitions].
+    /// Routes to the given partition, which is one of [#ownPartitions].
     void to(Requester requester, int partition, There there, Consumer<Refusal> refused) {
         Shard shard = shards.of(shards.on(requester.loop()).image().topic(topic).id(), partition);
         shard.run(requester.task(() -> there.at(shard, partition)), () -> refused.accept(Refusal.TIMED_OUT));
@@ -53,7 +53,7 @@ final class Routing {
         return own;
     }
 
-    /// Both come on the requester's loop.
+    /// Returns a reply that runs either callback on the requester's event loop.
     static <A> Reply<A> backTo(Requester requester, Consumer<A> answer, Consumer<Refusal> refused) {
         return new Reply<>() {
             @Override

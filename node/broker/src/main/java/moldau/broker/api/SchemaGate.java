@@ -24,17 +24,17 @@ import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 
-/// Keeps records without a known schema out of the topics that ask for it. An id may have been given a moment ago by
-/// another node, so a batch with an unknown one waits until the registry has been read anew, and later batches of its
-/// partition wait behind it. On the shard's loop.
+/// Rejects records without a registered schema in topics that require one. Another node may just have registered an id,
+/// so a batch with an unknown id waits until this node has caught up with the registry. Later batches of its partition
+/// wait behind it. Runs on the shard's event loop.
 final class SchemaGate {
     private record Held(Producing.Part part, Buffers.Lease copy, Consumer<ByteBuffer> append) {}
 
     private final Shard shard;
     private final SchemaIds ids;
-    /// As long as there are buffers for the copies.
+    /// The batches that wait for the registry. Only the buffer pool limits their number.
     private final Map<Partition, ArrayDeque<Held>> held = new HashMap<>();
-    /// Null until a topic asks.
+    /// Null until the first batch is checked.
     private Records records;
 
     SchemaGate(Shard shard, SchemaIds ids) {
@@ -69,8 +69,9 @@ final class SchemaGate {
                 failure instanceof CompletionException ? failure.getCause() : failure)));
     }
 
-    /// @param earlier how many came before the registry was read: only of those an unknown id is surely none
-    /// @param failure why it could not be read; null if it was
+    /// @param earlier how many batches arrived before the registry was read; only these can be rejected for an unknown
+    ///     id
+    /// @param failure why the registry could not be read, or null
     private void release(Partition partition, int earlier, Throwable failure) {
         ArrayDeque<Held> queue = held.get(partition);
         for (int i = 0; !queue.isEmpty(); i++) {
@@ -102,7 +103,8 @@ final class SchemaGate {
         held.remove(partition);
     }
 
-    /// Null if all is well, or if the batch is damaged, which validation has better words for.
+    /// Returns the batch's rejection, or null if it passes. A corrupt batch passes, because validation reports that
+    /// better.
     private Validated.Rejected refusal(Partition partition, ByteBuffer sent) {
         var errors = new ArrayList<Validated.RecordError>();
         try {
@@ -125,7 +127,7 @@ final class SchemaGate {
                 + errors.getFirst().index() + " of the batch: " + errors.getFirst().message(), errors);
     }
 
-    /// Of the record that is looked at; null if it has none. What is null needs no schema.
+    /// Returns the schema error of the current record, or null. A null key or value needs no schema.
     private String fault(List<SchemaMark> required) {
         List<Header> headers = records.headerCount() == 0 ? List.of() : records.headers();
         for (SchemaMark each : required) {

@@ -3,20 +3,20 @@ package moldau.broker.api;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/// The ids of the schema registry, for topics that take no others. A broker does not read the registry: whoever runs
-/// it says who does. For any thread.
+/// The registered schema ids, for topics that require them. The broker does not read the registry itself: the code that
+/// starts the node supplies a [Source]. Thread-safe.
 public final class SchemaIds {
     /// No method blocks.
     public interface Source {
-        /// As far as is known.
+        /// Whether the id is among the schemas read so far.
         boolean has(int id);
 
-        /// As far as is known. A source that knows no GUIDs has none.
+        /// Whether the GUID is among the schemas read so far. It is false for a source that does not support GUIDs.
         default boolean has(UUID guid) {
             return false;
         }
 
-        /// Completes when all is known that was registered before this call.
+        /// Completes when all schemas that were registered before this call have been read.
         CompletableFuture<?> catchUp();
     }
 

@@ -7,14 +7,14 @@ import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
 
-/// What one request says of the records of one partition, checked and in the machine's words.
+/// One request's acknowledgements for one partition, validated and converted for the share partition.
 ///
-/// @param objection what is wrong with it as it stands; null if nothing
+/// @param objection the validation error, or null
 record ShareAcknowledgements(SharePartitionKey key, List<Acknowledgement> said, Objection objection) {
     private static final int RENEW_SINCE = 2;
     private static final Acknowledgement.Kind[] KINDS = Acknowledgement.Kind.values();
 
-    /// As ShareFetch and ShareAcknowledge both have it.
+    /// An acknowledgement batch of a ShareFetch or ShareAcknowledge request.
     ///
     /// @param types one for all offsets, or one for each
     record Range(long first, long last, List<Byte> types) {}

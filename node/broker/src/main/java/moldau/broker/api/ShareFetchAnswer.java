@@ -20,7 +20,8 @@ import moldau.wire.message.ShareAcknowledgeResponse;
 import moldau.wire.message.ShareFetchResponse;
 import moldau.wire.message.ShareFetchResponse.Partition;
 
-/// Gathers what a ShareFetch or a ShareAcknowledge is told of each partition, with who leads those that we do not.
+/// Builds a ShareFetch or ShareAcknowledge response, including the leaders of partitions that this broker does not
+/// lead.
 final class ShareFetchAnswer {
     private final String listener;
     private final Map<Uuid, Map<Integer, Partition>> rows = new LinkedHashMap<>();
@@ -29,13 +30,13 @@ final class ShareFetchAnswer {
     /// Null if the request reads nothing.
     private ShareReading reading;
 
-    /// @param listener the client came in by
+    /// @param listener the listener that the client is connected to
     ShareFetchAnswer(ClusterImage image, String listener) {
         this.image = image;
         this.listener = listener;
     }
 
-    /// Leaders are told as this image has them.
+    /// Sets the metadata from which the response takes the current leaders.
     void asOf(ClusterImage now) {
         image = now;
     }

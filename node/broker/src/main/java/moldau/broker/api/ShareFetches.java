@@ -31,8 +31,8 @@ import moldau.wire.message.ShareAcknowledgeResponse;
 import moldau.wire.message.ShareFetchRequest;
 import moldau.wire.message.ShareFetchResponse;
 
-/// ShareFetch and ShareAcknowledge (KIP-932): what members of share groups ask of the leaders of partitions.
-/// Acknowledgements are taken before anything is fetched, and answered when they are written.
+/// Handles ShareFetch and ShareAcknowledge (KIP-932). Acknowledgements are applied before anything is fetched, and the
+/// response waits until they are persisted.
 final class ShareFetches {
     private static final byte RECORD_LIMIT = 1;
     private static final Objection TAKEN = new Objection(Errors.NONE, null);
@@ -85,7 +85,7 @@ final class ShareFetches {
         boolean opens = body.shareSessionEpoch() == ShareSessions.OPENS;
         long deadlineNanos = request.withinSession(request.arrivedNanos() + Math.max(0, body.maxWaitMs()) * 1_000_000L);
         if (step.error() == Errors.SHARE_SESSION_LIMIT_REACHED) {
-            // At once, the client would ask again at once.
+            // The error is delayed, because the client would retry immediately.
             Loop.Timer timer = request.loop().at(deadlineNanos, () -> responder.send(ShareFetchResponse.DEFAULT
                     .withErrorCode(step.error())
                     .withErrorMessage("The broker has reached its limit of share sessions"
@@ -105,7 +105,8 @@ final class ShareFetches {
                 _ -> responder.send(answer.fetched(lockMs(request, member))::write));
         var acknowledged = both.slot();
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
-        // Asked before anything is locked: records that a quota holds back stay free for other members.
+        // The quota is checked before records are acquired, so that those it holds back stay available to other
+        // members.
         int allowed = Math.min(bytesMax, request.readBytesMax());
         if (body.maxRecords() > 0 && body.maxBytes() > 0 && allowed > 0 && step.rotation() != null) {
             var wish = new ShareReading.Wish(

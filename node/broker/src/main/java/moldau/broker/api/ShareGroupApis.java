@@ -22,8 +22,8 @@ import moldau.wire.message.ShareGroupDescribeResponse;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
 import moldau.wire.message.ShareGroupHeartbeatResponse;
 
-/// Share groups (KIP-932) at their group coordinator: heartbeats and descriptions, and the errands that it sends to
-/// share coordinators. They are served where `share.version` is 1 or more.
+/// Handles the heartbeats and descriptions of share groups (KIP-932), and sends the group coordinator's requests to the
+/// share coordinators. It requires `share.version` 1 or later.
 final class ShareGroupApis {
     static final String OFF =
             "Share groups are off: kafka-features.sh upgrade --feature share.version=1 turns them on.";
@@ -32,8 +32,9 @@ final class ShareGroupApis {
     private final Shards shards;
     private final ShareLoop[] loops;
 
-    /// What came of errands.
+    /// The result of a group coordinator's requests to share coordinators.
     ///
+    /// @param leave whether the group coordinator has allowed the operation
     /// @param answers one for each of `questions`; there are none unless `leave` is granted
     record Outcome(Leave leave, List<StateQuestion> questions, List<StateAnswer> answers) {
         static Outcome refused(short error, String why) {
@@ -69,7 +70,7 @@ final class ShareGroupApis {
         routing.<ShareErrands<ShareGroupHeartbeatResponse>>askAsMember(request, body.groupId(),
                 (coordinator, caller, _) -> coordinator.shareGroupHeartbeat(caller, body),
                 it -> {
-                    // What fails is asked again after a later heartbeat.
+                    // Failed requests to share coordinators are retried after a later heartbeat.
                     if (!it.questions().isEmpty()) run(request, body.groupId(), it.questions(), _ -> {});
                     responder.send(it.answer()::write);
                 },
@@ -100,9 +101,9 @@ final class ShareGroupApis {
         gather.allAsked();
     }
 
-    /// Has share coordinators forget all of a group that is about to be deleted, if it is a share group.
+    /// Deletes the share coordinators' state of a group that is about to be deleted, if it is a share group.
     ///
-    /// @param done gets what keeps it from being deleted
+    /// @param done gets the error that prevents the group's deletion, or [Leave#GRANTED]
     void forget(Request request, String group, Consumer<Leave> done) {
         GroupCoordinators.Question<ShareErrands<Leave>> all =
                 (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, group, _ -> true);
@@ -113,7 +114,8 @@ final class ShareGroupApis {
         });
     }
 
-    /// Asks the group's coordinator what share coordinators are to do, has them do it, and tells it what they did.
+    /// Gets the state changes from the group coordinator, sends them to the share coordinators, and reports the results
+    /// back.
     void change(
             Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
             Consumer<Outcome> done) {
@@ -134,7 +136,7 @@ final class ShareGroupApis {
         gather.allAsked();
     }
 
-    /// The five APIs by which other brokers ask share coordinators of this one.
+    /// Handles the five share state APIs, which other brokers send to this broker's share coordinators.
     void state(Request request, Responder responder) {
         var body = Bodies.read(request, request.api()::readRequest);
         List<StateQuestion> questions = ShareStateMessages.questions(body);

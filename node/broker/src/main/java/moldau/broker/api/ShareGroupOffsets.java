@@ -35,7 +35,7 @@ import moldau.wire.message.DeleteShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 
-/// What administrators ask about how far share groups are: describe, alter, delete (KIP-932, KIP-1226).
+/// Handles the requests that describe, alter and delete the offsets of share groups (KIP-932, KIP-1226).
 final class ShareGroupOffsets {
     private final ShareGroupApis groups;
     private final GroupRouting routing;
@@ -98,7 +98,7 @@ final class ShareGroupOffsets {
                 .withOldestDueMs(it.count().oldestDueMs());
     }
 
-    /// @param known of all partitions that the group has begun with
+    /// @param known one entry for each partition that the group has initialized
     private void describe(
             Request request, DescribeShareGroupOffsetsRequest.Group asked, List<StateQuestion> known,
             Consumer<DescribeShareGroupOffsetsResponse.Group> answer) {

@@ -24,7 +24,7 @@ import moldau.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 /// Streams groups (KIP-1071): the heartbeat, which is all that members send, and descriptions. They are served where
 /// `streams.version` is 1 or more and `group.coordinator.rebalance.protocols` names them.
 final class StreamsGroupApis {
-    /// Of a topology's description for people (KIP-1331), which only a plug-in would keep.
+    /// The status of a topology description (KIP-1331) that is not stored. Only a plug-in would store one.
     private static final byte NOT_STORED = 1;
 
     private final GroupRouting routing;
@@ -32,7 +32,7 @@ final class StreamsGroupApis {
     private final boolean isNamed;
     private final InternalTopicCreation[] creations;
 
-    /// @param isNamed whether the settings let this broker serve them
+    /// @param isNamed whether `group.coordinator.rebalance.protocols` includes streams groups
     StreamsGroupApis(GroupRouting routing, Shards shards, int loops, ControllerChannel controller, boolean isNamed) {
         this.routing = routing;
         this.shards = shards;
@@ -62,7 +62,7 @@ final class StreamsGroupApis {
                 why -> responder.send(GroupErrors.streamsGroupHeartbeat(GroupErrors.code(why), null)::write));
     }
 
-    /// What is wrong with the names of its topics; empty if nothing is.
+    /// Validates the topology's topic names, and returns the error message or an empty string.
     private static String complaint(GroupTopology topology) {
         for (String each : topology.allTopics()) {
             if (CoordinatorTopics.has(each)) {
@@ -73,7 +73,7 @@ final class StreamsGroupApis {
         return "";
     }
 
-    /// Has missing internal topics made, and tells the member what keeps them from that.
+    /// Starts creating missing internal topics, and adds any reason why that fails to the response's status.
     private StreamsGroupHeartbeatResponse withTopics(Request request, StreamsAnswer answer) {
         if (answer.missing().isEmpty()) return answer.response();
         String hindrance = creations[request.loop().index()].create(answer.missing(), request,
@@ -114,7 +114,7 @@ final class StreamsGroupApis {
         return asked.includeAuthorizedOperations() ? it.withAuthorizedOperations(AuthorizedOperations.GROUP) : it;
     }
 
-    /// Answered as by a Kafka without a plug-in for descriptions. No member is ever asked for one.
+    /// Responds as Kafka does without a plug-in for topology descriptions. This broker never asks a member for one.
     static void describeTopology(Request request, Responder responder) {
         Bodies.read(request, StreamsGroupTopologyDescriptionUpdateRequest::read);
         responder.send(StreamsGroupTopologyDescriptionUpdateResponse.DEFAULT.withErrorCode(Errors.UNSUPPORTED_VERSION)

@@ -23,10 +23,10 @@ import moldau.wire.message.GetTelemetrySubscriptionsResponse;
 import moldau.wire.message.PushTelemetryRequest;
 import moldau.wire.message.PushTelemetryResponse;
 
-/// Metrics of clients (KIP-714): which are wanted is in the settings of type `client-metrics`; what clients push is
-/// told among the node's own. It is asked for uncompressed, so that nobody can make us unpack much out of little.
+/// Handles client telemetry (KIP-714). The `client-metrics` configs select the metrics, and pushed values appear among
+/// the node's own. No compression is accepted, so that a client cannot send a decompression bomb.
 final class Telemetry {
-    /// What such settings are without a line of their own.
+    /// The value of `metrics` that subscribes to all metrics.
     private static final String ALL = "*";
     private static final byte UNCOMPRESSED = 0;
 
@@ -43,11 +43,11 @@ final class Telemetry {
         this.bytesMax = bytesMax;
     }
 
-    /// What is wanted of one client.
+    /// One client's subscription.
     ///
-    /// @param metrics prefixes of names; one that is empty stands for all
+    /// @param metrics prefixes of metric names; an empty prefix matches all
     private record Wanted(List<String> metrics, int everyMs) {
-        /// Another one as soon as something else is wanted.
+        /// Returns the subscription id, which changes when the metrics or the interval do.
         int id() {
             var sum = new CRC32C();
             sum.update((metrics + " " + everyMs).getBytes(StandardCharsets.UTF_8));
@@ -77,7 +77,7 @@ final class Telemetry {
         Wanted wanted = wanted(request, instance);
         if (body.subscriptionId() != wanted.id()) return Errors.UNKNOWN_SUBSCRIPTION_ID;
         ByteBuffer metrics = body.metrics();
-        // A client that is asked for no metrics may still name a codec for the nothing that it sends.
+        // A client without subscribed metrics may still name a codec for its empty payload.
         boolean isKnownCodec = body.compressionType() >= UNCOMPRESSED && body.compressionType() <= Codec.ZSTD.id();
         if (!isKnownCodec || body.compressionType() != UNCOMPRESSED && metrics.hasRemaining()) {
             return Errors.UNSUPPORTED_COMPRESSION_TYPE;
@@ -110,7 +110,7 @@ final class Telemetry {
         return new Wanted(metrics.contains(ALL) ? List.of("") : List.copyOf(metrics), everyMs);
     }
 
-    /// @param patterns as `client_id=web-.*`; all of them have to fit
+    /// Whether the client matches all patterns, such as `client_id=web-.*`.
     private static boolean isMeant(Request request, Uuid instance, List<String> patterns) {
         for (String each : patterns) {
             int equals = each.indexOf('=');

@@ -3,11 +3,11 @@ package moldau.broker.api;
 import moldau.state.Refusal;
 import moldau.wire.Errors;
 
-/// What transactions call it when their coordinator gives no answer, or not the one hoped for.
+/// Maps the failures of a transaction coordinator to the error codes that clients expect.
 final class TransactionErrors {
     /// The first Produce that knows TRANSACTION_ABORTABLE.
     private static final int PRODUCE_ABORTABLE_SINCE = 11;
-    /// The same of TxnOffsetCommit.
+    /// The first version of TxnOffsetCommit that supports TRANSACTION_ABORTABLE.
     private static final int OFFSETS_ABORTABLE_SINCE = 4;
     /// The first Produce whose clients retry CONCURRENT_TRANSACTIONS.
     private static final int PRODUCE_CONCURRENT_SINCE = 12;
@@ -23,8 +23,8 @@ final class TransactionErrors {
         };
     }
 
-    /// To a producer that wrote to a partition that takes no part (behaviour 67). It does not know of
-    /// coordinators there: what may be otherwise in a moment is called a lack of replicas.
+    /// Maps a failed partition verification to an error of Produce. Producers do not expect coordinator errors there,
+    /// so transient ones become the retriable NOT_ENOUGH_REPLICAS.
     static short ofProduce(short verdict, int version) {
         return switch (verdict) {
             case Errors.PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
@@ -38,7 +38,8 @@ final class TransactionErrors {
         };
     }
 
-    /// To a producer that committed offsets: the coordinator it knows of is the group's, and is right.
+    /// Maps a failed partition verification to an error of TxnOffsetCommit. The transaction coordinator's errors must
+    /// not make the producer look for another group coordinator.
     static short ofOffsets(short verdict, int version) {
         return switch (verdict) {
             case Errors.PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;

@@ -24,11 +24,11 @@ import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.ListTransactionsRequest;
 import moldau.wire.message.ListTransactionsResponse;
 
-/// What producers, brokers and tools ask transaction coordinators (behaviours 61-80).
+/// Handles the requests that producers, brokers and tools send to transaction coordinators.
 final class Transactions {
-    /// Since this version brokers ask, and for several transactions at once.
+    /// From this version on, AddPartitionsToTxn comes from brokers and can hold several transactions.
     private static final int BY_LEADERS_SINCE = 4;
-    /// Before, an old epoch has another name.
+    /// Earlier versions report PRODUCER_FENCED as INVALID_PRODUCER_EPOCH.
     private static final int FENCED_SINCE = 2;
 
     private final Shards shards;
@@ -101,7 +101,7 @@ final class Transactions {
     private void add(
             Request request, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Consumer<AddPartitionsToTxnResponse.Transaction> answer) {
-        // Topics are looked at first: a client told to look for another coordinator would ask for ever.
+        // Unknown topics are reported first, because a client that got a coordinator error instead would retry forever.
         AddPartitionsToTxnResponse.Transaction unknown =
                 coordinators[request.loop().index()].refusalOfUnknown(asked);
         if (unknown != null) {
@@ -143,7 +143,8 @@ final class Transactions {
                 AddOffsetsToTxnResponse.DEFAULT.withErrorCode(fenced(code, request.version()))::write);
         TopicImage offsets = shards.on(request.loop()).image().topic(CoordinatorTopics.OFFSETS);
         if (offsets == null) {
-            // Older clients look for the group's coordinator, which would have it made, only after this.
+            // Older clients send FindCoordinator for the group, which would create the offsets topic, only after this
+            // request.
             autoCreation.create(Set.of(CoordinatorTopics.OFFSETS));
             answer.accept(Errors.COORDINATOR_NOT_AVAILABLE);
             return;
@@ -186,7 +187,7 @@ final class Transactions {
         gather.allAsked();
     }
 
-    /// A list with gaps would be believed, so one error is that of the whole.
+    /// Merges the partitions' results. One error fails the whole response, because a partial list would look complete.
     private static ListTransactionsResponse together(List<ListTransactionsResponse> all) {
         var found = new ArrayList<ListTransactionsResponse.Transaction>();
         for (ListTransactionsResponse each : all) {

@@ -29,17 +29,17 @@ import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersRequest.Marker;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Writes the ends of transactions into the partitions we lead, as their coordinator asks; answered when they
-/// are committed. In `__consumer_offsets` a marker also decides on the offsets of the transaction.
+/// Appends transaction markers to the partitions that this broker leads, and responds when they are replicated. In
+/// `__consumer_offsets`, a marker also commits or aborts the transaction's offsets.
 public final class WriteTxnMarkers implements Handler {
-    /// Since this version of transactions each ends with a new epoch (KIP-890, KIP-1228).
+    /// From this transaction version on, the end of each transaction bumps the producer epoch (KIP-890, KIP-1228).
     private static final int EPOCH_EACH_SINCE = 2;
 
     private final int nodeId;
     private final Shards shards;
     private final List<Local> locals;
 
-    /// @param locals of all shards, whole before the first request
+    /// @param locals one for each shard; the list is complete before the first request
     public WriteTxnMarkers(int nodeId, Shards shards, List<Local> locals) {
         this.nodeId = nodeId;
         this.shards = shards;
@@ -60,7 +60,7 @@ public final class WriteTxnMarkers implements Handler {
         }
     }
 
-    /// How coordinators on one loop bring their markers to brokers.
+    /// Returns the sender through which one event loop's coordinators deliver markers, to this broker or to others.
     public MarkerSender.Teller teller(Brokers brokers) {
         return (broker, markers, requester, answer) -> {
             if (brokers.isSelf(broker)) write(markers, requester, answer);
@@ -68,7 +68,7 @@ public final class WriteTxnMarkers implements Handler {
         };
     }
 
-    /// @param answer gets it on the requester's loop, where this is called
+    /// Writes the markers. Must be called on the requester's event loop, where `answer` gets the response.
     public void write(WriteTxnMarkersRequest body, Requester requester, Consumer<WriteTxnMarkersResponse> answer) {
         Loop home = requester.loop();
         var gather = new Gather<Short>(requester, errors -> answer.accept(answer(body, errors)));
@@ -89,7 +89,7 @@ public final class WriteTxnMarkers implements Handler {
     /// One marker for one partition.
     private record Row(Marker marker, WriteTxnMarkersRequest.Topic topic, int index, Gather<Short>.Slot slot) {}
 
-    /// The markers are written before the task ends. Timers and other tasks of the turn expect nothing gathered.
+    /// Appends the markers and writes them out at once, because timers and other tasks expect no buffered appends.
     private void write(Shard shard, List<Row> rows, Requester requester) {
         for (Row each : rows) requester.run(() -> write(shard, each.topic, each.index, each.marker, each.slot::put));
         shard.writeGathered();
@@ -117,7 +117,7 @@ public final class WriteTxnMarkers implements Handler {
         Partition partition = shard.partition(topic.name(), index);
         short wrong = LeaderCheck.check(shard, partition, topic.name(), index, LeaderCheck.ANY_EPOCH, false);
         if (wrong == Errors.NONE && !topic.topicId().isZero() && !topic.topicId().equals(partition.topicId())) {
-            // The coordinator asks again, until its metadata and this broker's agree on who has the name.
+            // The coordinator retries until its metadata and this broker's agree on the topic's id.
             wrong = Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         if (wrong == Errors.NONE && partition.mirror() != null) {
@@ -136,8 +136,8 @@ public final class WriteTxnMarkers implements Handler {
             error.accept(Errors.NONE);
             return;
         }
-        // Said again, because an answer got lost or was late: by now the producer may be in its next
-        // transaction, which this must not end.
+        // A marker is resent if its response was lost or late. The duplicate must not end the producer's next
+        // transaction, which may have begun by now.
         boolean again = marker.transactionVersion() >= EPOCH_EACH_SINCE
                 && partition.log().producers().epoch(marker.producerId()) == marker.producerEpoch()
                 // The largest epoch has no successor, so a transaction in it ends with a marker of the same epoch.
@@ -168,7 +168,7 @@ public final class WriteTxnMarkers implements Handler {
             error.accept(code);
         }
 
-        /// The partition goes even if the marker is written, because its group coordinator may have missed that.
+        /// Fails the partition even if the marker is written, because its group coordinator may have missed the marker.
         @Override
         public void failed(Throwable failure) {
             partition.shard().broken(partition, failure);
@@ -189,7 +189,8 @@ public final class WriteTxnMarkers implements Handler {
                 long offset = at.lastOffset();
                 locals.get(shard.loop().index()).participation().ended(
                         partition, marker.producerId(), marker.producerEpoch());
-                // A group coordinator goes on only from what is written.
+                // The group coordinator may apply only a marker that is in the log, so markers for offsets are written
+                // at once.
                 boolean ofOffsets = partition.name().topic().equals(CoordinatorTopics.OFFSETS);
                 shard.whenWritten(() -> error.run(() -> written(partition, marker, offset, error)));
                 if (ofOffsets) shard.writeGathered();

@@ -5,7 +5,7 @@ import moldau.broker.connection.Asker;
 import moldau.broker.connection.ConsoleClient;
 import moldau.broker.connection.Request;
 
-/// Who the audit log says is behind a Kafka request.
+/// Builds the actor of a Kafka request for the audit log.
 public final class Actors {
     private static final String KAFKA = "kafka";
 
@@ -17,14 +17,15 @@ public final class Actors {
                 request.isEnclosed() ? "" : request.listener().name(), request.clientId());
     }
 
-    /// For a change, which has no second entry of the console that would name the service.
+    /// As [#of], but names the console if it has sent the request, because the console does not audit such changes
+    /// itself.
     public static Actor ofChange(Request request) {
         Actor actor = of(request);
         if (!ConsoleClient.hasSent(request)) return actor;
         return new Actor(actor.principal(), actor.address(), "console", actor.listener(), actor.client());
     }
 
-    /// A client that has not yet said who it is.
+    /// Returns the actor for a client that has not authenticated yet.
     public static Actor at(String address, String listener) {
         return new Actor("", address, KAFKA, listener, "");
     }

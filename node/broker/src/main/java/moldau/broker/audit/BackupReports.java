@@ -13,9 +13,9 @@ import moldau.wire.message.DescribeUserScramCredentialsResponse;
 final class BackupReports {
     private BackupReports() {}
 
-    /// Of a report that was not accepted, nothing that the client has said gets into the entry.
+    /// Builds the audit entry. If the report was rejected, the entry contains none of the client's data.
     ///
-    /// @param answer null if there will be none
+    /// @param answer null if there will be no response
     static AuditEntry entry(Actor actor, Backup report, DescribeUserScramCredentialsResponse answer) {
         short error = answer == null ? Change.UNANSWERED : answer.errorCode();
         if (error != Errors.NONE) {

@@ -72,19 +72,19 @@ public final class Changes {
             // These can read secrets. The first also carries the report of a backup.
             case DESCRIBE_USER_SCRAM_CREDENTIALS, DESCRIBE_DELEGATION_TOKEN -> true;
 
-            // What producers and consumers do all day. Their first use of a topic is recorded instead.
+            // These are routine for producers and consumers. A client's first use of a topic is recorded instead.
             case PRODUCE, FETCH, SHARE_FETCH, SHARE_ACKNOWLEDGE, INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN,
                     ADD_OFFSETS_TO_TXN, END_TXN, TXN_OFFSET_COMMIT, JOIN_GROUP, SYNC_GROUP, HEARTBEAT,
                     CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, STREAMS_GROUP_HEARTBEAT,
                     STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, GET_TELEMETRY_SUBSCRIPTIONS, PUSH_TELEMETRY -> false;
 
-            // What nodes do all day. The request inside an Envelope is looked at by itself.
+            // These are routine between nodes. The request inside an Envelope is audited separately.
             case ENVELOPE, FETCH_SNAPSHOT, VOTE, BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH, UPDATE_RAFT_VOTER,
                     BROKER_HEARTBEAT, ALLOCATE_PRODUCER_IDS, ALTER_PARTITION, ASSIGN_REPLICAS_TO_DIRS,
                     INITIALIZE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE, WRITE_SHARE_GROUP_STATE,
                     DELETE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY -> false;
 
-            // These only look. A topic that one of them has created is recorded by OwnChanges.
+            // These only read. If one of them auto-creates a topic, OwnChanges records that.
             case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, METADATA, FIND_COORDINATOR, LIST_OFFSETS,
                     OFFSET_FOR_LEADER_EPOCH, OFFSET_FETCH, LIST_GROUPS, LIST_TRANSACTIONS, LIST_CONFIG_RESOURCES,
                     LIST_PARTITION_REASSIGNMENTS, DESCRIBE_PRODUCERS, DESCRIBE_TRANSACTIONS, DESCRIBE_TOPIC_PARTITIONS,
@@ -94,8 +94,7 @@ public final class Changes {
         };
     }
 
-    /// Whether this request gets entries with its outcome. A dry run does not, nor does a member of a group that
-    /// commits or leaves.
+    /// Whether this request is a change that is audited. A dry run is not, nor is a group member's own commit or leave.
     public static boolean isOne(Request question) {
         return switch (question) {
             case CreateTopicsRequest it -> !it.validateOnly();

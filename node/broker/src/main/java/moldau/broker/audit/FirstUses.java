@@ -17,12 +17,13 @@ import moldau.wire.Errors;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Records the first read and the first write of each topic by each connection. An entry says that the client was let
-/// at the topic, and not that records have moved. Called on the event loop of the request.
+/// Records the first read and the first write of each topic by each connection. An entry says that the client was
+/// granted access, and not that records were transferred. Called on the event loop of the request.
 ///
 /// The node numbers the topics that are used, so that a connection needs only two bits for each.
 public final class FirstUses {
-    /// Only topics that exist get a number, but they come and go. Beyond this, all begins anew and entries repeat.
+    /// Deleted topics keep their numbers. Beyond this many topics, the numbering restarts and first uses are recorded
+    /// again.
     private static final int TOPICS_MAX = 100_000;
     private static final int REPLICATED = 0;
     private static final int MARKED = 1;
@@ -93,15 +94,15 @@ public final class FirstUses {
         return request.clientId().startsWith(Asker.NODE);
     }
 
-    /// A coordinator ends transactions all day, and has one entry for all its markers. So has a client that copies
-    /// its name.
+    /// Records only a coordinator's first WriteTxnMarkers on a connection, because those are routine. The same applies
+    /// to a client that imitates a broker's client id.
     public void marks(Request request) {
         if (isOn && isCoordinator(request) && isFirst(used(request, numbering), MARKED)) {
             record(request, Activity.WRITE, request.api().apiName(), Resource.CLUSTER);
         }
     }
 
-    /// A restore that is given up has no entry with its outcome, but it has this one.
+    /// Records a restore's first write to each topic, so that even an abandoned restore leaves an entry.
     public void restores(
             Request request, WriteTxnMarkersRequest question, WriteTxnMarkersResponse answer, ClusterImage image) {
         for (int i = 0; i < answer.restored().size(); i++) {

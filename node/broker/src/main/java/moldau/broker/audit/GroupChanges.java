@@ -20,7 +20,7 @@ import moldau.wire.message.OffsetCommitResponse;
 import moldau.wire.message.OffsetDeleteRequest;
 import moldau.wire.message.OffsetDeleteResponse;
 
-/// Describes what others than its members do to a group.
+/// Describes the changes that admin clients and other non-members make to a group.
 final class GroupChanges {
     private GroupChanges() {}
 
@@ -71,8 +71,8 @@ final class GroupChanges {
                 .map(name -> new Change(Activity.DELETE, Resource.group(name), results.get(name))).toList();
     }
 
-    /// A consumer leaves alone, and by its member id. An admin client names a static member without that id, or
-    /// says in the reason that an admin removes the member.
+    /// Whether an admin removes members. A consumer that leaves lists only itself, with its member id. An admin client
+    /// names a static member without that id, or mentions "admin" in the reason.
     static boolean isRemoval(LeaveGroupRequest question) {
         return question.members().size() > 1 || question.members().stream()
                 .anyMatch(it -> it.memberId().isEmpty() || it.reason() != null && it.reason().contains("admin"));

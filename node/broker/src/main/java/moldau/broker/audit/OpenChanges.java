@@ -14,7 +14,8 @@ import moldau.wire.message.Response;
 /// The changes of a node's clients that have no outcome yet. Each gets its entries exactly once, even if its client
 /// hangs up, its handler fails, or the node stops.
 public final class OpenChanges {
-    /// A broker keeps asking the controller for a minute, whether or not the client is still there.
+    /// How long to wait for the outcome after the client has disconnected. A broker retries the controller for a
+    /// minute.
     private static final long ABANDONED_MS = 70_000;
 
     private final Audit audit;
@@ -61,14 +62,14 @@ public final class OpenChanges {
         }
     }
 
-    /// @param question one that [Changes#isOne]
+    /// @param question a request for which [Changes#isOne] is true
     public Open begin(Actor actor, Request question, ClusterImage image) {
         var open = new Open(actor, question, image);
         all.add(open);
         return open;
     }
 
-    /// The node has stopped.
+    /// Records all open changes with an unknown outcome, because the node has stopped.
     public void close() {
         for (Open each : all) each.record(null);
     }

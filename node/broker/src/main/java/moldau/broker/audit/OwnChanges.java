@@ -17,10 +17,10 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.record.MetadataRecord;
 
-/// Records the changes that come with no request of their own from a client.
+/// Audits the changes that no client has requested explicitly, such as auto-created and purged topics.
 ///
-/// What a node asks for itself is recorded by the controller that decides it: here if that is in the same process,
-/// and else on its listener like any other request. So no client can avoid an entry by calling itself a broker.
+/// A node's own request is audited by the controller that decides it: here if that is in the same process, and
+/// otherwise on its listener like any other request. So no client can avoid an entry by calling itself a broker.
 public final class OwnChanges {
     private final Audit audit;
     /// Deleted topics that have been purged or undeleted since the last commit was complete.

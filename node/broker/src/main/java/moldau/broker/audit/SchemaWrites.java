@@ -63,7 +63,7 @@ public final class SchemaWrites {
 
         /// @param isAppended whether the batch is in the leader's log, where it may stay in spite of an error
         public void ended(short error, boolean isAppended) {
-            // The writer has lost a race. It decides anew, and what it sends then has entries.
+            // The conditional write has lost a race. The client decides again, and its next batch is audited instead.
             if (error == ConditionalBatch.NOT_THERE) return;
             Outcome outcome = error == Errors.NONE ? Outcome.SUCCESS : new Outcome(
                     isAppended || error == Errors.REQUEST_TIMED_OUT ? Outcome.Status.UNKNOWN : Outcome.Status.FAILURE,

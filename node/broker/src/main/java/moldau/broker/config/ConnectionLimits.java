@@ -6,18 +6,18 @@ import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 
-/// How many connections a node takes, and how fast (KIP-402, KIP-612).
+/// A node's limits on the number of connections and on their creation rate (KIP-402, KIP-612).
 ///
-/// @param max at one time, all listeners together
-/// @param perAddress at one time from one address
-/// @param ofHosts other limits for some hosts, by address or name
-/// @param perSecond new ones, all listeners together
-/// @param ofListeners what some listeners have of their own, by their name in lower case
+/// @param max open connections of all listeners together
+/// @param perAddress open connections from one address
+/// @param ofHosts overrides of `perAddress`, by address or host name
+/// @param perSecond new connections per second, of all listeners together
+/// @param ofListeners the limits of single listeners, by their name in lower case
 public record ConnectionLimits(
         int max, int perAddress, Map<String, Integer> ofHosts, int perSecond,
         Map<String, OfListener> ofListeners) {
 
-    /// Of one listener: these hold besides those of the node.
+    /// One listener's limits, which apply in addition to the node's.
     public record OfListener(int max, int perSecond) {
         static final OfListener NONE = new OfListener(Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
@@ -60,7 +60,8 @@ public record ConnectionLimits(
     private static Map<String, Integer> ofHosts(String text) {
         var ofHosts = new HashMap<String, Integer>();
         for (String each : text.split(",")) {
-            // Checked at start; a running node may hear of what other software let in.
+            // The file's value is validated at startup, but another controller may have accepted a malformed dynamic
+            // one.
             if (!each.strip().matches(".+:-?\\d{1,9}")) continue;
             int colon = each.lastIndexOf(':');
             ofHosts.put(each.substring(0, colon).strip(),

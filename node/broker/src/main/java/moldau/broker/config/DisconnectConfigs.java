@@ -13,9 +13,9 @@ import moldau.state.group.common.GroupType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Which disconnected members a group may lose before their session ends. The group's own setting decides. Without it,
-/// they are those for whom that is safe, unless fast failover is off or an operator has set the session timeout, for
-/// the broker or for the group. One per loop.
+/// Decides which disconnected members a group may remove before their session timeout. The group's own setting takes
+/// precedence. By default, members are removed where that is safe, unless fast failover is off or an operator has set
+/// the session timeout for the broker or the group. Each event loop has its own instance.
 public final class DisconnectConfigs implements DisconnectPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(DisconnectConfigs.class);
     private static final Map<GroupType, Timing> TIMINGS = Map.of(

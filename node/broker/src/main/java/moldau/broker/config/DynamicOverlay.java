@@ -15,7 +15,7 @@ final class DynamicOverlay {
     private record Given(boolean isForAll, String key, String text) {}
 
     private final Settings file;
-    /// What is wrong with the file alone is not the fault of a dynamic value.
+    /// The validation errors of the file alone, for which no dynamic value is blamed.
     private final List<String> tolerated;
     private final List<Given> legal = new ArrayList<>();
     private final List<PassedOver> passedOver = new ArrayList<>();
@@ -68,7 +68,8 @@ final class DynamicOverlay {
                 .findFirst().orElse("");
     }
 
-    /// A dynamic value hides what lower layers say in other units, too.
+    /// Applies dynamic values over the file. A value also overrides its synonyms in other units, such as hours and
+    /// milliseconds.
     private Settings merged(List<Given> dynamic) {
         if (dynamic.isEmpty()) return file;
         var texts = new HashMap<>(file.given());

@@ -18,8 +18,8 @@ public final class FastFailover {
                 && shortens(settings, ReplicationSettings.REPLICA_LAG_TIME_MAX_MS);
     }
 
-    /// Whether the node may act before `timeout`. Users who have set the timeout mean it, unless they have also
-    /// asked for fast failover by name.
+    /// Whether the node may act before `timeout` expires. An explicitly set timeout is respected, unless fast failover
+    /// is explicitly enabled too.
     public static boolean shortens(Settings settings, Setting<?> timeout) {
         return isOn(settings) && (settings.isGiven(QuorumSettings.MOLDAU_FAST_FAILOVER) || !settings.isGiven(timeout));
     }

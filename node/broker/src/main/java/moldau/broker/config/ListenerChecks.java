@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Whether the listeners of a node may change while it runs: new ones come and old ones go, what stays keeps its
-/// protocol and its settings, but for keys and limits (KIP-226).
+/// Validates a dynamic change of listeners (KIP-226). Listeners can be added and removed, but an existing one can
+/// change only its keys, certificates and connection limits.
 final class ListenerChecks {
     private ListenerChecks() {}
 
-    /// @param free settings of one listener that may change
-    /// @return empty if all is well
+    /// @param free the settings that may change on an existing listener
+    /// @return the error message, or an empty string
     static String complaint(Map<String, String> before, Map<String, String> after, Set<String> free) {
         if (of(before, "listener").equals(of(after, "listener"))) return "";
         if (!(NodeSettings.read(before) instanceof NodeSettings.Read.Good(NodeSettings now))) return "";

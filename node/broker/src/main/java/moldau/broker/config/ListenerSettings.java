@@ -6,20 +6,19 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.base.settings.Settings;
 
-/// The settings of one listener: what stands behind `listener.name.<name>.` counts over what is said for
-/// all (KIP-103).
+/// Resolves one listener's settings: keys with the prefix `listener.name.<name>.` override the general ones (KIP-103).
 public final class ListenerSettings {
     private ListenerSettings() {}
 
-    /// @throws SettingsRefused if a value of the listener's own is none
+    /// @throws SettingsRefused if one of the listener's own values is invalid
     public static Settings of(Settings all, String listener) {
         return behind("listener.name." + listener.toLowerCase(Locale.ROOT) + ".", all, "the listener " + listener);
     }
 
-    /// Those of one SASL mechanism, for which `listener.name.<name>.<mechanism>.` counts over the listener's own.
+    /// Resolves one SASL mechanism's settings: the prefix `listener.name.<name>.<mechanism>.` overrides the listener's.
     ///
     /// @param own the result of [#of]
-    /// @throws SettingsRefused if a value of the mechanism's own is invalid
+    /// @throws SettingsRefused if one of the mechanism's own values is invalid
     public static Settings ofMechanism(Settings own, String mechanism) {
         return behind(mechanism.toLowerCase(Locale.ROOT) + ".", own, "the SASL mechanism " + mechanism);
     }

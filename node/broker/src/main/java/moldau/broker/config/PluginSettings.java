@@ -6,7 +6,8 @@ import java.util.Set;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 
-/// Which classes the settings of a node ask for that are not Kafka's own, whose work Moldau does itself.
+/// Finds the plug-in classes that a node's settings name. Kafka's own classes do not count, because Moldau has their
+/// function built in.
 public final class PluginSettings {
     private static final Set<String> BUILT_IN = Set.of(
             AccessSettings.STANDARD_AUTHORIZER, ReplicationSettings.RACK_AWARE,
@@ -44,8 +45,8 @@ public final class PluginSettings {
         return names;
     }
 
-    /// A sentence for each that is asked for in vain, for want of the folder. Those that decide who gets in are not
-    /// among them: without those a node does not start.
+    /// Returns a warning for each plug-in setting that is ignored because no plug-in directory is set. Security
+    /// plug-ins are not covered, because a node does not start without them.
     static List<String> warnings(Settings settings) {
         if (hasFolder(settings)) return List.of();
         var warnings = new ArrayList<String>();

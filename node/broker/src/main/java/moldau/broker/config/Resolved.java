@@ -6,8 +6,8 @@ import java.util.function.BiFunction;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Sorted;
 
-/// What the stored settings of topics, or of groups, come to. Each is worked out once, and all without settings of
-/// their own share one result. It belongs to the event loop of its [Configs].
+/// Caches the effective settings of topics or of groups. All those without overrides share one result. It belongs to
+/// the event loop of its [Configs].
 final class Resolved<T> {
     /// The results that may be kept beyond twice the number of resources that have settings.
     private static final int SPARE = 16;
@@ -23,8 +23,8 @@ final class Resolved<T> {
         return known.computeIfAbsent(own, _ -> resolve.apply(layers, own.toMap()));
     }
 
-    /// Every change and every deletion leaves a result behind that nobody asks for again. All are forgotten once those
-    /// are the majority, which costs each change a constant amount of work.
+    /// Clears the cache once most entries are stale. Each change or deletion leaves one stale entry, so the amortized
+    /// cost is constant.
     void tidy(ClusterImage image) {
         if (known.size() > 2 * image.configs().size() + SPARE) clear();
     }

@@ -12,8 +12,8 @@ import moldau.state.group.share.ShareLimits;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.Scheduling;
 
-/// What holds for each share group (KIP-932) under the image of the moment, each worked out once: groups without
-/// own configs share one. One per loop.
+/// Caches the effective settings of each share group (KIP-932) under the current metadata. Groups without overrides
+/// share one result. Each event loop has its own instance.
 public final class ShareGroupConfigs implements ShareLimits.OfGroup {
     private final Configs configs;
     private final Supplier<ClusterImage> image;

@@ -12,7 +12,7 @@ import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 
-/// Judges single values of settings in the metadata log. Whoever reads a stored value asks here first, because another
+/// Validates single settings in the metadata log. Every stored value is checked here before use, because another
 /// controller or another release may have accepted what this one would refuse.
 public final class StoredValues {
     private StoredValues() {}
@@ -56,14 +56,14 @@ public final class StoredValues {
         return usable;
     }
 
-    /// All that `node` passes over under `image`.
+    /// Returns all settings in `image` that `node` ignores as invalid.
     public static List<PassedOver> passedOver(NodeSettings node, ClusterImage image) {
         var found = new ArrayList<>(new Configs(node).layers(image).passedOver());
         for (var each : image.configs()) found.addAll(passedOver(each.getKey(), image));
         return found;
     }
 
-    /// What `node` passes over after a change of the metadata, and did not before.
+    /// Returns the settings that `node` ignores after a metadata change, and did not ignore before.
     public static List<PassedOver> newlyPassedOver(NodeSettings node, ClusterDelta delta) {
         var found = new ArrayList<PassedOver>();
         var known = new ArrayList<PassedOver>();

@@ -7,8 +7,8 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.group.streams.StreamsLimits;
 
-/// What holds for each streams group (KIP-1071) under the image of the moment, each worked out once: groups without
-/// own configs share one. One per loop.
+/// Caches the effective settings of each streams group (KIP-1071) under the current metadata. Groups without overrides
+/// share one result. Each event loop has its own instance.
 public final class StreamsGroupConfigs implements StreamsLimits.OfGroup {
     private final Configs configs;
     private final Supplier<ClusterImage> image;

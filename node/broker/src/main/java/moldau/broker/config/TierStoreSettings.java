@@ -18,8 +18,8 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
 
-/// The settings behind the prefixes `rsm.config.` and `rlmm.config.`: where the tier lies and how its objects are
-/// written, under the keys of Aiven's plug-in, and what `__remote_log_metadata` is like.
+/// The settings with the prefixes `rsm.config.` and `rlmm.config.`. The former use the keys of Aiven's plug-in to say
+/// where and how remote segments are stored. The latter configure `__remote_log_metadata`.
 public final class TierStoreSettings {
     public static final SettingTable STORE = new SettingTable();
     public static final SettingTable TOPIC = new SettingTable();
@@ -93,17 +93,17 @@ public final class TierStoreSettings {
 
     private static final String AIVEN = "io.aiven.kafka.tieredstorage.RemoteStorageManager";
 
-    /// Where the tier lies.
+    /// The kind of remote storage.
     public enum Place { NOWHERE, FOLDER, BUCKET }
 
     private TierStoreSettings() {}
 
-    /// What a node that was let start has behind `rsm.config.`.
+    /// Returns the `rsm.config.` settings, without that prefix. They must have passed the validation at startup.
     public static Settings store(Settings node) {
         return Settings.parse(STORE, behind(node, storePrefix(node))).orThrow();
     }
 
-    /// As [#store], behind `rlmm.config.`.
+    /// As [#store], for the prefix `rlmm.config.`.
     public static Settings topic(Settings node) {
         return Settings.parse(TOPIC, behind(node, topicPrefix(node))).orThrow();
     }
@@ -124,7 +124,7 @@ public final class TierStoreSettings {
         return found;
     }
 
-    /// The key that names the file with one half of a pair of keys.
+    /// Returns the name of the setting for a key pair's public or private key file.
     ///
     /// @param half `public` or `private`
     public static String keyFile(String pair, String half) {
@@ -149,7 +149,8 @@ public final class TierStoreSettings {
                 || key.startsWith(topicPrefix(node)) && TOPIC.has(key.substring(topicPrefix(node).length()));
     }
 
-    /// Another plug-in's settings and objects would mean something else, so with one there is no tier.
+    /// Returns the configured kind of remote storage. A plug-in other than Aiven's gives `NOWHERE`, because its
+    /// settings and objects have another format.
     public static Place place(Settings node) {
         boolean isOurs = node.get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
                 && node.find(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_CLASS_NAME).orElse(AIVEN).equals(AIVEN)
@@ -196,7 +197,7 @@ public final class TierStoreSettings {
         }
     }
 
-    /// @return sentences that begin with a key
+    /// Returns an error message for each missing or conflicting setting. Each begins with the setting's key.
     private static List<String> missing(Settings store, Place place) {
         var all = new ArrayList<String>();
         for (Setting<String> each : place == Place.FOLDER ? List.of(ROOT) : List.of(BUCKET, REGION)) {

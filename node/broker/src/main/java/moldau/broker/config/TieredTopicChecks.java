@@ -11,8 +11,8 @@ final class TieredTopicChecks {
 
     private TieredTopicChecks() {}
 
-    /// @param before what the topic has set until now
-    /// @return empty if they do
+    /// @param before the topic's overrides before the change
+    /// @return the error message, or an empty string
     static String complaint(ConfigLayers layers, String name, Map<String, String> before, Settings topic) {
         if (!topic.get(TopicSettings.REMOTE_STORAGE_ENABLE)) {
             Settings was = TopicConfigs.effective(layers, before);
@@ -75,7 +75,7 @@ final class TieredTopicChecks {
         }
     }
 
-    /// What is kept locally, with -2 resolved.
+    /// Returns the local retention, where -2 stands for the total retention.
     static long local(Settings topic, Setting<Long> total, Setting<Long> local) {
         return topic.get(local) == AS_RETENTION ? topic.get(total) : topic.get(local);
     }

@@ -4,7 +4,7 @@ import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.TokenRules;
 
-/// What a node's settings say of delegation tokens.
+/// Reads a node's delegation token settings.
 public final class TokenSettings {
     private TokenSettings() {}
 

@@ -11,11 +11,10 @@ import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ConfigResource;
 
-/// Settings that are taken, because files of Apache Kafka have them, and change nothing here.
-/// Whoever gives one is told so at start: better than to believe in a limit or a report that is not
-/// there.
+/// The settings that are accepted for compatibility with Apache Kafka's files, but have no effect. A node warns about
+/// them at startup, so that operators do not rely on them.
 ///
-/// A test holds that every setting is either obeyed or here.
+/// A test checks that every setting is either implemented or listed here.
 public final class WithoutEffect {
     private static final String NO_PLUG_INS = "Moldau loads no plug-ins of this kind";
     private static final String TIER_BUILT_IN = "tiered storage is built in, and needs no plug-in";

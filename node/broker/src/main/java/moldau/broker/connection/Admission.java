@@ -13,11 +13,11 @@ import moldau.broker.config.ConnectionLimits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Who may come in, by the number of connections there are and how fast new ones come.
+/// Enforces the limits on the number of connections and on their creation rate.
 ///
-/// At the limit newcomers wait in the kernel's queue; who has too many of
-/// their own already are closed. The listener by which brokers reach each other stays open when
-/// only clients reach the limit: then the longest idle of the other listeners go ([#takeSurplus]).
+/// At a limit, new connections wait in the kernel's accept queue. Those from an address that is at its own limit are
+/// closed. The inter-broker listener accepts connections beyond the broker-wide limit, and the longest idle ones of the
+/// other listeners are closed to make room ([#takeSurplus]).
 public final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final long SECOND = 1_000_000_000L;
@@ -41,7 +41,7 @@ public final class Admission {
     private int closing;
     private long toldNanos;
 
-    /// Connections there are and when the next may come, in one place.
+    /// The connection count and the rate limiter of one listener, or of the whole node.
     private static final class Pace {
         private final RecentSum accepted;
         private final RecentSum pausedMs;
@@ -54,7 +54,7 @@ public final class Admission {
             nextNanos = nowNanos;
         }
 
-        /// A second's worth may come at once.
+        /// Returns how long the next connection must wait. The rate limit allows a burst of one second's connections.
         long waitNanos(int max, long nowNanos) {
             if (open >= max) return LOOK_AGAIN_NANOS;
             return aheadNanos(nowNanos);
@@ -69,16 +69,17 @@ public final class Admission {
             accepted.add(1, nowNanos);
         }
 
-        /// A rate of 0 counts as 1, as in Kafka: who has set it must be able to come in and take it back.
+        /// Charges one connection to the rate limit. As in Kafka, a rate of 0 counts as 1, so that an operator can
+        /// still connect to undo it.
         void pays(int perSecond, long nowNanos) {
             nextNanos = Math.max(nextNanos, nowNanos) + SECOND / Math.max(1, perSecond);
         }
     }
 
     /// @param affordable connections for which the process has descriptors and memory, whatever the settings allow
-    /// @param limits in force; asked on the loop that accepts
-    /// @param ofAddresses the limits of single hosts by their addresses
-    /// @param spared the listener that stays open beyond the limit of all; null for none
+    /// @param limits supplies the current limits, on the event loop that accepts connections
+    /// @param ofAddresses resolves the host names in the per-host limits to addresses
+    /// @param spared the listener that is exempt from the broker-wide limits, or null
     public Admission(Clock clock, int affordable, Supplier<ConnectionLimits> limits,
             UnaryOperator<Map<String, Integer>> ofAddresses, String spared) {
         this.clock = clock;
@@ -89,14 +90,14 @@ public final class Admission {
         this.all = new Pace(clock.nowNanos());
     }
 
-    /// Where everybody may come in.
+    /// Returns an instance without limits.
     public static Admission free(Clock clock) {
         var none = new ConnectionLimits(
                 Integer.MAX_VALUE, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE, Map.of());
         return new Admission(clock, Integer.MAX_VALUE, () -> none, _ -> Map.of(), null);
     }
 
-    /// How long nobody else may come in by a listener; 0 if somebody may.
+    /// Returns how long a listener must wait before it accepts another connection, or 0.
     public synchronized long waitNanos(String listener) {
         ConnectionLimits now = limits.get();
         max = Math.min(now.max(), affordable);
@@ -110,8 +111,7 @@ public final class Admission {
         return listener.equals(spared) ? wait : Math.max(wait, all.waitNanos(max, nanos));
     }
 
-    /// Somebody came in by a listener; unless they have too many connections already, they count
-    /// from now on until they leave.
+    /// Counts a new connection until [#leaves] is called. Returns false instead if its address is at its limit.
     public synchronized boolean enters(String listener, Endpoint peer) {
         ConnectionLimits now = limits.get();
         int mostOfTheirs = ofAddresses.apply(now.ofHosts()).getOrDefault(peer.host(), now.perAddress());
@@ -126,14 +126,14 @@ public final class Admission {
         own.enters(nanos);
         own.pays(now.of(listener).perSecond(), nanos);
         all.enters(nanos);
-        // Brokers that reach each other use up nothing of the rate that clients have.
+        // Inter-broker connections do not count against the broker-wide creation rate.
         if (!isSpared(listener)) all.pays(now.perSecond(), nanos);
         long aheadNanos = Math.max(own.aheadNanos(nanos), isSpared(listener) ? 0 : all.aheadNanos(nanos));
         if (aheadNanos > 0) own.pausedMs.add(aheadNanos / 1e6, nanos);
         return true;
     }
 
-    /// How fast connections come by each listener. On any thread.
+    /// Reports each listener's accept rate and throttle time. On any thread.
     public synchronized void tell(Readings to) {
         long nanos = clock.nowNanos();
         byListener.forEach((listener, pace) -> {
@@ -142,7 +142,7 @@ public final class Admission {
         });
     }
 
-    /// Who has too many is usually a client that leaks them, and comes again at once.
+    /// Logs a rejected address, but rarely, because a client that leaks connections reconnects immediately.
     private void tell(Endpoint peer, int most) {
         if (!isTimeToTell()) return;
         LOG.warn("Closing new connections from {}: it already has {}, the limit of max.connections.per.ip",
@@ -156,7 +156,7 @@ public final class Admission {
         return true;
     }
 
-    /// Who had entered is gone. On any loop.
+    /// Stops counting a connection that has closed. On any loop.
     public synchronized void leaves(String listener, Endpoint peer) {
         byAddress.computeIfPresent(peer.host(), (_, count) -> count == 1 ? null : count - 1);
         pace(listener).open--;
@@ -165,12 +165,12 @@ public final class Admission {
         assert all.open >= 0 : "left without having entered";
     }
 
-    /// Whether connections have to go, so that others fit. On any loop.
+    /// Whether the broker is over its connection limit, so that some must be closed. On any loop.
     synchronized boolean isOverfull() {
         return all.open - closing > max;
     }
 
-    /// Whether one more of them has to go; the caller closes it then. On any loop.
+    /// Returns true if the caller must close one more connection to get back to the limit. On any loop.
     synchronized boolean takeSurplus() {
         if (!isOverfull()) return false;
         closing++;

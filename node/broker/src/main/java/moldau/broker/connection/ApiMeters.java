@@ -3,7 +3,7 @@ package moldau.broker.connection;
 import moldau.base.metrics.Histogram;
 import moldau.wire.WireWriter;
 
-/// What is counted of one api on one loop. Times are in nanoseconds:
+/// The request metrics of one API on one event loop. Times are in nanoseconds:
 ///
 /// ```text
 ///   read ──queue──► handled ──local──► handler done ──remote──► answered ──turn──► sent ──sending──► in the kernel
@@ -13,7 +13,7 @@ final class ApiMeters {
     final String name;
     final int firstVersion;
     final long[] byVersion;
-    /// As [WireWriter#countErrors] has it.
+    /// The count of each error code, indexed as in [WireWriter#countErrors].
     final long[] errors = new long[WireWriter.ERRORS];
     final Histogram queue = new Histogram();
     final Histogram local = new Histogram();
@@ -22,7 +22,7 @@ final class ApiMeters {
     final Histogram sending = new Histogram();
     final Histogram total = new Histogram();
     final Histogram bytes = new Histogram();
-    /// Only of requests that a quota concerns.
+    /// The throttle times, only of requests to which a quota applies.
     final Histogram throttle = new Histogram();
 
     ApiMeters(String name, int firstVersion, int lastVersion) {
@@ -31,9 +31,9 @@ final class ApiMeters {
         this.byVersion = new long[lastVersion - firstVersion + 1];
     }
 
-    /// A request came and is in hand.
+    /// Counts a request whose handling begins.
     ///
-    /// @param version one that is unknown counts as the last
+    /// @param version an unsupported version counts as the nearest supported one
     void came(int version, long queueNanos) {
         byVersion[Math.clamp(version - firstVersion, 0, byVersion.length - 1)]++;
         queue.add(queueNanos);

@@ -1,36 +1,37 @@
 package moldau.broker.connection;
 
-/// What one request costs its client's quotas. On the connection's loop, but for [#worked].
+/// Charges one request to its client's quotas. It is used on the connection's event loop, except for [#worked].
 public interface Bill {
-    /// Who opens them.
+    /// Creates the bill for each request.
     @FunctionalInterface
     interface Source {
         /// Nobody has a quota.
         Source NONE = (_, _) -> null;
 
-        /// A request has come.
+        /// Starts charging a request that has arrived.
         ///
-        /// @param bytes of its frame
-        /// @return null if no quota concerns it
+        /// @param bytes the size of its frame
+        /// @return null if no quota applies to it
         Bill open(Request request, int bytes);
     }
 
-    /// Whether the request itself has used up a quota: no other is to start before it is answered.
+    /// Whether this request has exceeded a quota, so that the connection's next request must wait for its response.
     boolean isOverdrawn();
 
-    /// Bytes of records that the answer may hold, but for its first batch; 0 for no batch at all.
+    /// Returns how many bytes of records the quota allows in the response. The first batch may exceed this, unless it
+    /// is 0.
     int readBytesMax();
 
-    /// A loop has spent time on the request. On any loop, also after it was answered.
+    /// Charges event loop time to the request. It may be called on any loop, even after the response.
     void worked(long nanos);
 
-    /// The request is answered.
+    /// Charges the response, and computes the throttle time.
     ///
-    /// @param answerBytes of the frame; 0 without one
-    /// @param saidMs the time of throttling that is in the answer already, which is the controller's
-    /// @return for how many milliseconds the connection is not to be read; if for any, [#unmuted] follows
+    /// @param answerBytes the response's size, or 0 if there is none
+    /// @param saidMs the throttle time that the controller has already put into the response
+    /// @return the milliseconds for which to mute the connection; if positive, [#unmuted] must be called afterwards
     int settle(long answerBytes, int saidMs);
 
-    /// The connection is read again, or closed.
+    /// Called when the throttled connection is unmuted or closed.
     void unmuted();
 }

@@ -2,7 +2,7 @@ package moldau.broker.connection;
 
 import moldau.base.metrics.Readings;
 
-/// The connections of one loop as they were at a moment. Told by whoever asks, on any thread.
+/// A snapshot of one event loop's connection metrics, which can be reported on any thread.
 public interface ConnectionFigures {
     void tell(Readings to);
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.base.metrics.Metric;
 
-/// The connections of one loop, by listener, and what waits in them. On that loop; what [#figures] gives may be
-/// read by anybody.
+/// Counts one event loop's connections by listener, and their queued requests and responses. It is used on that loop,
+/// but the result of [#figures] may be read on any thread.
 final class ConnectionMeters {
     private static final Metric OPEN = Metric.attribute(
             "kafka.server", "socket-server-metrics", "connection-count", "Open connections");
@@ -71,8 +71,8 @@ final class ConnectionMeters {
         of(it).movedIn += change;
     }
 
-    /// @param open the connections there are
-    /// @param loop its number
+    /// @param open the open connections
+    /// @param loop the event loop's index
     ConnectionFigures figures(Iterable<ClientConnection> open, int loop) {
         List<Row> rows = new ArrayList<>();
         byListener.forEach((listener, of) -> rows.add(new Row(listener, of.came - of.went + of.movedIn, of.came,

@@ -1,16 +1,16 @@
 package moldau.broker.connection;
 
-/// Marks a connection on which a web console asks what its pages need, and makes its user's changes. Nobody has chosen
-/// those questions, so they are neither refusals nor reads of that user. They are authorized like any others.
+/// Marks a connection of the web console. Its pages send requests that the user has not chosen, so those are not
+/// audited as that user's denials or reads. They are authorized like any others.
 public final class ConsoleClient {
-    /// Other clients can take this id too. It only spares their requests the look-up.
+    /// The console's client id. Any client can use it, so it proves nothing and only serves as a fast first check.
     private static final String CLIENT_ID = "console";
 
     private volatile boolean isConfirmed;
 
     private ConsoleClient() {}
 
-    /// A broker has signed that this client is its console's.
+    /// Marks the connection as the console's, after a broker's signature has proved that.
     public static void confirm(ClientConnection client) {
         client.attachment(ConsoleClient.class, ConsoleClient::new).isConfirmed = true;
     }

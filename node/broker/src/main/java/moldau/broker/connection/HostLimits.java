@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.World;
 
-/// The limits of single hosts by their addresses: settings and quotas may name hosts, and names are looked up
-/// off the loops. On the loop that accepts.
+/// Resolves the host names in per-host connection limits and quotas to addresses, on a worker thread. It is used on the
+/// event loop that accepts connections.
 public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
     private final World world;
     private final Loop loop;
@@ -29,7 +29,7 @@ public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
         return known;
     }
 
-    /// Until it is done addresses count already, names do not.
+    /// Starts the DNS lookups. Until they finish, only the limits that are given by address apply.
     private void lookUp(Map<String, Integer> wanted) {
         var found = new HashMap<>(wanted);
         world.work().run(this, () -> wanted.forEach((host, most) -> {

@@ -3,9 +3,9 @@ package moldau.broker.connection;
 import moldau.base.Network.Connection;
 import moldau.broker.config.SecurityProtocol;
 
-/// How those who come by one listener prove who they are. Shared by all loops.
+/// Authenticates the clients of one listener. All event loops share it.
 public interface ListenerAuthentication {
-    /// Everybody may come in, and says nothing of itself.
+    /// No authentication: every client is anonymous.
     ListenerAuthentication OPEN = new ListenerAuthentication() {
         @Override
         public SecurityProtocol protocol() {
@@ -30,36 +30,37 @@ public interface ListenerAuthentication {
 
     SecurityProtocol protocol();
 
-    /// Whose a new connection is before any log-in: by its certificate, by a plug-in, or nobody's in particular.
+    /// Returns a new connection's principal before any SASL login: from its certificate, from a plug-in, or anonymous.
     ///
-    /// @throws Malformed if it has to be somebody's and cannot be named
+    /// @throws Malformed if the connection needs a principal, and none can be derived
     Principal recognized(Connection it);
 
-    /// A principal that a broker has passed on by this listener.
+    /// Deserializes the principal of a request that a broker has forwarded to this listener.
     ///
-    /// @throws Malformed if it is none
+    /// @throws Malformed if the bytes are no valid principal
     default Principal passedOn(byte[] bytes) {
         return Principal.read(bytes);
     }
 
-    /// Who answers a new connection until it has logged in ([ClientConnection#letIn]); null where nobody has to.
+    /// Returns the handler of a new connection's requests until it has authenticated ([ClientConnection#letIn]), or
+    /// null if the listener does not use SASL.
     Login login(ClientConnection client);
 
-    /// The largest request of those who have not (T1).
+    /// The size limit for requests of clients that have not authenticated yet (T1).
     int frameBytesMax();
 
-    /// One client on its way in. On its loop.
+    /// One client's SASL authentication. It is used on the connection's event loop.
     interface Login {
         /// Answers a request.
         void handle(Request request, Responder responder);
 
-        /// Whether nothing but the proof may come next; before that, clients may ask for versions.
+        /// Whether only a SASL token may come next. Before that, clients may send ApiVersions.
         boolean awaitsProof();
 
-        /// Whether the next frame is a proof and nothing else: clients before Kafka 1.0 send it without a header.
+        /// Whether the next frame is a SASL token without a request header, as clients before Kafka 1.0 send it.
         boolean awaitsBareProof();
 
-        /// Answers such a proof.
+        /// Handles a SASL token that came without a request header.
         void handleBare(byte[] proof);
     }
 }

@@ -3,13 +3,13 @@ package moldau.broker.connection;
 import moldau.base.Loop;
 import moldau.base.Task;
 
-/// The time for which a connection that is over a quota starts no request (KIP-219). Its client has had its answer
-/// and was told how long; this is for those who do not listen. On the connection's loop.
+/// The time for which a throttled connection starts no request (KIP-219). The response has told the client how long to
+/// wait, and this enforces it for clients that do not. On the connection's loop.
 final class Mute {
     private final Task over;
     private Loop.Timer timer;
     private long untilNanos;
-    /// Null while it is off.
+    /// The callback for the end of the current throttle, or null while the connection is not muted.
     private Task cause;
 
     /// @param over runs when the time has passed
@@ -21,9 +21,9 @@ final class Mute {
         return cause != null;
     }
 
-    /// Of two times the one that ends later holds.
+    /// Mutes the connection until `nanos`, unless it is already muted for longer.
     ///
-    /// @param why runs when this time no longer holds
+    /// @param why runs when this throttle ends or is superseded
     void until(long nanos, Task why, Loop loop) {
         if (isOn() && nanos - untilNanos <= 0) {
             why.run();
@@ -38,7 +38,7 @@ final class Mute {
         });
     }
 
-    /// Ends it without a word.
+    /// Unmutes without running the `over` callback.
     void cancel() {
         if (!isOn()) return;
         timer.cancel();

@@ -8,10 +8,11 @@ import moldau.base.Network.Connection;
 import moldau.base.Task;
 import moldau.wire.message.Api;
 
-/// An answer that a connection owes, from the arrival of its request until its last byte is in the kernel. Every
-/// answer passes here, so this is the one place where quotas are settled and their time of throttling is said.
+/// One response, from the arrival of its request until its last byte is written to the socket. Every response passes
+/// through this class, so quotas are charged and the throttle time is set here.
 final class PendingResponse implements Responder {
-    /// Their responses grow with the cluster, and handling them twice does no harm.
+    /// The APIs whose requests are postponed when memory is short. Their responses grow with the cluster, and handling
+    /// them twice does no harm.
     private static final Set<Api> REPEATABLE = EnumSet.of(Api.METADATA, Api.DESCRIBE_TOPIC_PARTITIONS,
             Api.DESCRIBE_CONFIGS, Api.DESCRIBE_ACLS, Api.DESCRIBE_CLIENT_QUOTAS, Api.LIST_CONFIG_RESOURCES);
 
@@ -53,7 +54,7 @@ final class PendingResponse implements Responder {
     public void send(Body body) {
         if (client.isClosed()) return;
         ResponseWriter responses = all.responses();
-        // While the connection reads, it takes the time itself.
+        // During a read, the connection already measures the time for the request quota.
         boolean isTimed = request.bill() != null && !client.isReading();
         long beganNanos = isTimed ? clock.nowNanos() : 0;
         try {
@@ -81,14 +82,15 @@ final class PendingResponse implements Responder {
         MemoryShare share = all.memory().share();
         boolean isSmall = heapBytes <= ResponseMemory.GRANTED_BYTES_MAX;
         if (isOfReader && isSmall && !borrows && share.readerRoomBytes() == 0) return true;
-        // Readers wait for room before they read. By now a session has moved on, or deliveries have been counted.
+        // Fetches wait for memory before they read. Their responses must be sent, because the fetch session or the
+        // delivery counts have advanced.
         if (isOfReader) share.charge(heapBytes);
         if (isOfReader || share.tryReserve(heapBytes)) chargedBytes = heapBytes;
         return isCharged() || isSmall || request.api() == Api.PRODUCE;
     }
 
     private void lacksMemory() {
-        // Only a request whose handler is still running lies in the read buffer.
+        // A request can be postponed only while its handler runs, because only then is it still in the read buffer.
         if (REPEATABLE.contains(request.api()) && client.isReading()) {
             all.memory().whenRoom(client.postpone());
         } else {
@@ -156,16 +158,16 @@ final class PendingResponse implements Responder {
         return isBegun;
     }
 
-    /// Its handler has done what it could at once; only the first call counts.
+    /// Marks the end of the request's local time, when its handler returns or responds. Only the first call counts.
     void begun(long nowNanos) {
         if (isBegun) return;
         isBegun = true;
         begunNanos = nowNanos;
     }
 
-    /// Its turn has come.
+    /// Hands the response to the socket, after all earlier ones.
     ///
-    /// @return whether there are bytes, which are now on their way: [#sent] is due when they are in the kernel
+    /// @return whether there were bytes to send; if so, [#sent] must be called when they are written
     boolean leave(Connection connection, long nowNanos) {
         leftNanos = nowNanos;
         if (pieces == null) {
@@ -193,7 +195,7 @@ final class PendingResponse implements Responder {
         meters.total.add(sentNanos - request.arrivedNanos());
     }
 
-    /// The client has gone.
+    /// Releases the response, because the client has disconnected.
     void drop() {
         release();
         if (pieces != null) ResponseWriter.release(pieces);

@@ -45,7 +45,7 @@ final class Postponement {
     }
 
     void wake() {
-        // A handler that throws after it has asked leaves nothing to handle again.
+        // If the handler threw after requesting the postponement, there is no request to handle again.
         if (isRequested()) transition(State.REQUESTED, State.NONE);
         else transition(State.PARKED, State.DUE);
     }

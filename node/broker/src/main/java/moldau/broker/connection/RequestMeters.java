@@ -5,7 +5,7 @@ import moldau.base.metrics.Readings;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
 
-/// What one loop counts of requests and connections. Written there, read by anybody.
+/// One event loop's request metrics. They are written on that loop, and may be read on any thread.
 public final class RequestMeters {
     private static final String NETWORK = "kafka.network";
     private static final String REQUESTS = "RequestMetrics";
@@ -29,7 +29,7 @@ public final class RequestMeters {
             "ThrottleTimeMs", "Time for which a client was throttled by a quota");
     private static final Metric BYTES = new Metric(
             NETWORK, REQUESTS, "RequestBytes", Metric.Kind.HISTOGRAM, "Size of a request, in bytes");
-    /// Behind all apis: fetches are told apart by who asks.
+    /// The slot for follower fetches, above all API keys. They are counted apart from consumer fetches.
     private static final int BY_FOLLOWER = Byte.MAX_VALUE + 1;
 
     private final ApiMeters[] apis = new ApiMeters[BY_FOLLOWER + 1];
@@ -55,7 +55,7 @@ public final class RequestMeters {
         for (ApiMeters each : apis) {
             if (each == null) continue;
             tell(to, each, each.name);
-            // Kafka counts fetches twice: under who asked, and all together.
+            // Kafka reports each fetch twice: as FetchConsumer or FetchFollower, and as Fetch.
             boolean isFetch = each == apis[Api.FETCH.key()] || each == apis[BY_FOLLOWER];
             if (isFetch) tell(to, each, Api.FETCH.apiName());
             String plain = isFetch ? Api.FETCH.apiName() : each.name;

@@ -4,19 +4,19 @@ import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
 
-/// Somebody who has asked other event loops for something, and waits on its own: as a rule a [Request]. Its
-/// [#failed] may be called on any loop.
+/// A caller that waits on its own event loop for results from other loops, usually a [Request]. Its [#failed] may be
+/// called on any loop.
 public interface Requester extends Guard {
-    /// Where it waits.
+    /// The event loop on which the requester waits.
     Loop loop();
 
-    /// Runs `task` on that loop and under this guard: now, if the caller is there.
+    /// Runs `task` on the requester's event loop under this guard, immediately if that is the current loop.
     default void back(Task task) {
         if (loop().isCurrent()) run(task);
         else loop().insist(task(task));
     }
 
-    /// A part of the broker that asks as a client would. `guard` hears of bugs on `loop`.
+    /// Returns a requester for a component of the broker. Bugs are reported to `guard` on `loop`.
     static Requester on(Loop loop, Guard guard) {
         return new Requester() {
             @Override

@@ -42,8 +42,8 @@ final class ResponseMemory {
         return share;
     }
 
-    /// Whether clients that do not read cost others something: the pool gives responses no more, or readers have used
-    /// most of their half of the share.
+    /// Whether memory for responses is short: the buffer pool has none to spare, or fetches have used most of their
+    /// half of the share.
     boolean isShort() {
         return pool.isTight(Buffers.BYTES_MIN) || share.readerRoomBytes() < share.limitBytes() / 16;
     }
@@ -60,7 +60,7 @@ final class ResponseMemory {
         return bytes > GRANTED_BYTES_MAX && share.readerRoomBytes() == 0 && pool.isTight(bytes);
     }
 
-    /// As [#whenRoom], for room in the readers' half.
+    /// As [#whenRoom], but waits for the half of the share that fetches may use.
     void whenReaderRoom(Task task) {
         waitingReaders.add(task);
         retryLater();

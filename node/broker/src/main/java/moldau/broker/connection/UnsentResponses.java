@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 
 /// The responses of one connection that are on their way, and not all in the kernel yet.
 final class UnsentResponses {
-    /// Each holds a buffer and its request, however few bytes it has.
+    /// The limit of unsent responses, because even a small one holds a buffer and its request.
     private static final int COUNT_MAX = 128;
-    /// Less of the pool is not worth closing a connection for.
+    /// A stalled connection is not worth closing if it holds fewer pooled bytes than this.
     private static final int POOLED_BYTES_MUCH = 16 << 10;
 
     private final ArrayDeque<PendingResponse> responses = new ArrayDeque<>(4);
@@ -25,15 +25,15 @@ final class UnsentResponses {
         return !responses.isEmpty() && (responses.size() >= COUNT_MAX || memory.isShort());
     }
 
-    /// Whether bytes have left, or the first have come, since this was last asked. The time that a request has waited
-    /// for its response is not its client's fault.
+    /// Whether sending has progressed or begun since the last call. The beginning counts, because the time that a
+    /// request waited for its response is not the client's fault.
     boolean hasMoved(long unsentBytes) {
         boolean hasMoved = unsentBytes < unsentSeen || unsentSeen == 0 && unsentBytes > 0;
         unsentSeen = unsentBytes;
         return hasMoved;
     }
 
-    /// Whether they hold memory that others could use.
+    /// Whether the responses hold memory that other connections could use.
     boolean holdsMuch() {
         return responses.stream().anyMatch(PendingResponse::isCharged)
                 || responses.stream().mapToLong(PendingResponse::pooledBytes).sum() >= POOLED_BYTES_MUCH;
@@ -44,7 +44,7 @@ final class UnsentResponses {
         while ((sent = responses.poll()) != null) sent.sent(nowNanos);
     }
 
-    /// The client has gone.
+    /// Releases the responses, because the client has disconnected.
     void drop() {
         responses.forEach(PendingResponse::drop);
         responses.clear();

@@ -50,7 +50,7 @@ public final class KeptTopicReports implements Component {
     private final LongSupplier brokerEpoch;
     private final IntSupplier freePercent;
     private final Seldom logged;
-    /// The deletions about which there is nothing more to find out. Only one job at a time uses it.
+    /// The deleted topics that need no further report. Only one job at a time uses the set.
     private final Set<KeptTopic> settled = new HashSet<>();
     private volatile int keptCount;
     private volatile long purgedCount;
@@ -58,7 +58,7 @@ public final class KeptTopicReports implements Component {
     private boolean isBusy;
     private boolean isStopped;
 
-    /// @param freePercent of each disk, which no deleted topic may take
+    /// @param freePercent the part of each disk that must stay free, even if deleted topics have to be purged
     public KeptTopicReports(int nodeId, Shard shard, KeptLogs logs, ControllerChannel controller,
             LongSupplier brokerEpoch, IntSupplier freePercent) {
         this.nodeId = nodeId;
@@ -159,7 +159,8 @@ public final class KeptTopicReports implements Component {
         return KeptReport.DEFAULT.withTopicId(topic.id()).withNextLeaderEpoch(topic.nextLeaderEpoch());
     }
 
-    /// A report that gets lost is made again at the next look, because the metadata does not show it.
+    /// Sends reports to the controller. A lost report is repeated at the next check, because the metadata does not show
+    /// it.
     private void send(ClusterImage image, long epoch, List<KeptReport> reports) {
         var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(nodeId).withBrokerEpoch(epoch)
                 .withKeptReports(reports);

@@ -22,7 +22,7 @@ import moldau.wire.message.AssignReplicasToDirsResponse;
 /// for each shard, on its loop.
 public final class LogReports implements Component {
     private static final long REPEAT_MS = 1_000;
-    /// For a controller that ignores the reports. One that reads them may take its place.
+    /// The interval if the controller ignores the reports. They continue, because its successor may read them.
     private static final long IGNORED_REPEAT_MS = 5_000;
     /// A change of the metadata may make an election possible, and more changes usually follow at once.
     private static final long SOON_MS = 20;
@@ -35,7 +35,7 @@ public final class LogReports implements Component {
     private final LongSupplier brokerEpoch;
     private final GuardedJob job;
     private final Set<Partition> leaderless = new LinkedHashSet<>();
-    /// Those that the round under way has yet to report.
+    /// The partitions that the current round has yet to report.
     private final ArrayDeque<Partition> unsent = new ArrayDeque<>();
     private Loop.Timer timer;
     private long dueMs;

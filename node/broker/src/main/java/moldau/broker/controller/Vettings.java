@@ -19,15 +19,15 @@ import moldau.wire.Errors;
 import moldau.wire.message.Api;
 import moldau.wire.message.Request;
 
-/// What a node has to say to the changes that its controller is asked for. Quotas answer at once. Policies and the
-/// name service may take long and must not hold up the controller's loop, so they are asked beforehand, about the
-/// changes that a rehearsal of the question has shown. On that loop.
+/// Checks changes against quotas, policy plug-ins and DNS before the controller applies them. Quotas are checked
+/// inline. Policies and DNS may block, so a dry run of the request finds its changes, which are then checked off the
+/// controller's event loop. This class is used on that loop.
 ///
-/// @param policy null without one
+/// @param policy null without a policy plug-in
 public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
-    /// Of one question.
+    /// The checks for one request.
     ///
-    /// @param verdicts on the changes that were asked about beforehand
+    /// @param verdicts the results of the slow checks, which were made beforehand
     record OfQuestion(Vettings all, MutationBill bill, Map<Change, Problem> verdicts) implements Vetting {
         @Override
         public Problem vet(Change change) {
@@ -42,7 +42,7 @@ public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
         return new OfQuestion(this, quotas.mutations(asker, question, version), verdicts);
     }
 
-    /// Whether a question of this kind may hold a change that takes long to judge.
+    /// Whether requests of this API need a dry run, because they may contain a change whose check can block.
     boolean wantsRehearsal(Api api) {
         return switch (api) {
             case CREATE_TOPICS, ALTER_CONFIGS, INCREMENTAL_ALTER_CONFIGS -> policy != null;
@@ -59,8 +59,8 @@ public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
         };
     }
 
-    /// @param changes that take long; at least one
-    /// @param done runs on the controller's loop, later
+    /// @param changes those whose checks can block; at least one
+    /// @param done runs later, on the controller's loop
     void judge(Collection<Vetting.Change> changes, Consumer<Map<Vetting.Change, Problem>> done) {
         Loop loop = world.loops().controller();
         var asked = new HashMap<Vetting.Change, CompletableFuture<Problem>>();

@@ -17,7 +17,8 @@ import moldau.wire.conversation.Silence;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// The other brokers of the cluster, asked from one loop for what one kind of work needs of them.
+/// Sends requests to other brokers. Each event loop has a separate instance, with its own connections, for each
+/// purpose.
 public final class Brokers implements Component {
     private static final int REQUEST_MS = 30_000;
     /// A broker that is merely shutting down answers within this time.
@@ -29,9 +30,9 @@ public final class Brokers implements Component {
     /// The requests that have no answer yet.
     private final Set<Asked> open = new LinkedHashSet<>();
 
-    /// This broker, as it reaches others.
+    /// This broker's identity and network, for connecting to others.
     ///
-    /// @param listener brokers use among themselves
+    /// @param listener the inter-broker listener
     public record Self(int id, String listener, Network network) {}
 
     private final class Asked implements Link.Reply {
@@ -71,7 +72,7 @@ public final class Brokers implements Component {
         return broker == self.id();
     }
 
-    /// @param answer gets null if there is none: perhaps the request was carried out all the same
+    /// @param answer gets the response, or null if none arrives; the request may then still have been executed
     public void ask(int broker, Request request, Consumer<Response> answer) {
         BrokerImage image = shard.image().broker(broker);
         BrokerImage.Listener at = image == null ? null : image.listener(self.listener());
@@ -84,8 +85,8 @@ public final class Brokers implements Component {
         peers.at(asked.at).ask(request, asked);
     }
 
-    /// A broker that has lost a leadership together with its place in the ISR may be silent. What waits for it would
-    /// hold up transactions and acknowledgements until the request times out, although another broker could answer.
+    /// Abandons the requests to a leader that was removed from the ISR, after a short grace period. It may be
+    /// unresponsive, and would hold up transactions and acknowledgements until the request timeout.
     @Override
     public void applied(ClusterDelta delta) {
         if (open.isEmpty() || !(delta.after().broker(self.id()) instanceof BrokerImage own && own.hasFastFailover())) {

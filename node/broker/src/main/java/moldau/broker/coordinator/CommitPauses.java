@@ -65,7 +65,8 @@ public final class CommitPauses {
         return settled;
     }
 
-    /// In another leader epoch, another broker may have committed in between.
+    /// Returns the settled partitions whose leader epoch is unchanged. In the others, another broker may have committed
+    /// meanwhile.
     private List<Integer> stillSettled(Pause pause) {
         return pause.settled.keySet().stream().filter(each -> coordinators.at(each) != null
                 && coordinators.at(each).leaderEpoch() == pause.settled.get(each)).toList();

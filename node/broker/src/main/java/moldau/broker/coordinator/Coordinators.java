@@ -14,8 +14,8 @@ import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 
-/// The machines of one shard that live on partitions of one internal topic: one for each that we lead
-/// there. On the shard's loop.
+/// One shard's coordinators for one internal topic, with a state machine for each partition that it leads. On the
+/// shard's loop.
 final class Coordinators<R, M extends Machine<R>> {
     private final String topic;
     private final RecordFormat<R> format;
@@ -26,8 +26,8 @@ final class Coordinators<R, M extends Machine<R>> {
     private final Standbys<R, M> standbys;
     private Durations loadTimes = Durations.NONE;
 
-    /// @param making a machine that knows nothing yet
-    /// @param commitTimeoutMs how long answers wait for the commit of their records
+    /// @param making creates an empty state machine
+    /// @param commitTimeoutMs how long responses wait for their records to be replicated
     Coordinators(
             Shard shard, String topic, RecordFormat<R> format, Supplier<M> making, int commitTimeoutMs,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
@@ -52,7 +52,7 @@ final class Coordinators<R, M extends Machine<R>> {
         leads(partition, _ -> {});
     }
 
-    /// @param first sees what will live there, before it is loaded
+    /// @param first gets the new coordinator before it loads the partition
     void leads(Partition partition, Consumer<Hosted<R, M>> first) {
         if (!partition.name().topic().equals(topic)) return;
         Standby<R, M> standby = standbys.take(partition);
@@ -76,7 +76,7 @@ final class Coordinators<R, M extends Machine<R>> {
         return loadTimes;
     }
 
-    /// All of them, also those that are still loading.
+    /// Returns all coordinators, including those that are still loading.
     Iterable<Hosted<R, M>> all() {
         return byPartition.values();
     }
@@ -86,7 +86,7 @@ final class Coordinators<R, M extends Machine<R>> {
         return byPartition.get(partition);
     }
 
-    /// Asks the machine of a partition; the reply comes on this shard's loop.
+    /// Passes a request to a partition's coordinator. The reply comes on this shard's loop.
     <A> void ask(int partition, Reply<A> reply, Function<M, Function<PendingReply<A>, Decision<R, A>>> question) {
         Hosted<R, M> hosted = byPartition.get(partition);
         if (hosted == null) reply.refused(Refusal.NOT_LEADER);

@@ -25,7 +25,7 @@ import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersRequest.Marker;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Tells partitions how transactions ended, until all of them have heard; then the coordinator notes that the
+/// Sends a transaction's markers until all its partitions have confirmed them. The coordinator then records that the
 /// transaction is complete. On a shard's loop.
 ///
 /// ```text
@@ -36,7 +36,8 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 /// ```
 public final class MarkerSender {
     private static final long PAUSE_NANOS = 100_000_000L;
-    /// An answer of this broker is not limited by a connection's timeout, and is lost with a partition that is dropped.
+    /// The timeout for markers. Those for this broker have no connection timeout, and their result is lost if the
+    /// partition is dropped.
     private static final long ANSWER_MS_MAX = 60_000;
     private static final int MARKERS_MAX = 1_000;
 
@@ -46,18 +47,18 @@ public final class MarkerSender {
     private final GuardedJob job;
     private final Requester requester;
     private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
-    /// By transactional id.
+    /// The transactions whose markers are being sent, by transactional id.
     private final Map<String, Telling> open = new LinkedHashMap<>();
     private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
     private boolean looking;
-    /// Whether to look at those too that are told already, and perhaps in vain.
+    /// Whether the next pass also retries the transactions whose markers were sent before.
     private boolean all;
     private Loop.Timer again;
 
-    /// Brings markers to brokers.
+    /// Sends markers to brokers.
     public interface Teller {
-        /// @param broker this one, too
-        /// @param answer on this loop; null if there is none
+        /// @param broker may be this broker
+        /// @param answer gets the response on this loop, or null if none arrives
         void tell(int broker, WriteTxnMarkersRequest markers, Requester requester,
                 Consumer<WriteTxnMarkersResponse> answer);
     }
@@ -67,10 +68,11 @@ public final class MarkerSender {
         final Hosted<TransactionRecord, TransactionCoordinator> of;
         final Prepared transaction;
         final TreeSet<TopicPartition> missing = new TreeSet<>();
-        /// Of those missing, the ones that are in a lane.
+        /// The missing partitions whose marker is queued or in flight.
         final TreeSet<TopicPartition> underWay = new TreeSet<>();
-        /// The topic that has each name, by an image in which all deleted topics of that name have the outcome. A
-        /// leader whose metadata is newer or older may know another topic by the name, and must not confirm for it.
+        /// The topic id for each name, from metadata in which the outcome is stored for all deleted topics of that
+        /// name. A leader with newer or older metadata may have another topic by that name, and must not confirm the
+        /// marker.
         final Map<String, Uuid> topicIds = new TreeMap<>();
         boolean completing;
 
@@ -89,7 +91,7 @@ public final class MarkerSender {
         }
     }
 
-    /// What waits for one broker.
+    /// The markers that are queued for one broker.
     private final class Lane {
         private final int broker;
         private LinkedHashMap<Telling, TreeSet<TopicPartition>> waiting = new LinkedHashMap<>();
@@ -117,7 +119,8 @@ public final class MarkerSender {
             now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions, telling))));
             sent = now;
             timeout = shard.loop().at(shard.clock().nanosIn(ANSWER_MS_MAX), job.task(() -> answered(now, null)));
-            // The answer may come from within a coordinator's own append, and it is to be asked then.
+            // The response may arrive during a coordinator's own append. Handling it calls the coordinator, so it is
+            // deferred.
             teller.tell(broker, new WriteTxnMarkersRequest(markers), requester,
                     answer -> shard.loop().atTurnEnd(job.task(() -> answered(now, answer))));
         }
@@ -156,7 +159,8 @@ public final class MarkerSender {
         this.requester = Requester.on(shard.loop(), job);
     }
 
-    /// The coordinators know which transactions are not complete. Their markers are sent again, as after a timeout.
+    /// Discards all state after a bug. The coordinators know the incomplete transactions, so their markers are sent
+    /// again.
     private void forget() {
         open.clear();
         for (Lane each : lanes.values()) each.sent = null;
@@ -164,7 +168,8 @@ public final class MarkerSender {
         missed.forgetRequest();
     }
 
-    /// A newer epoch of the producer is in the partition already: what is told is long over there.
+    /// Whether the marker needs no retry. INVALID_PRODUCER_EPOCH means that the partition has a newer epoch, so the
+    /// transaction has already ended there.
     private static boolean isOver(short error) {
         return error == Errors.NONE || error == Errors.INVALID_PRODUCER_EPOCH;
     }
@@ -180,13 +185,14 @@ public final class MarkerSender {
         return topics;
     }
 
-    /// What this coordinator decides is told from now on, also what it finds in its log.
+    /// Starts sending the markers of this coordinator's prepared transactions, including those that it loads from its
+    /// log.
     void follow(Hosted<TransactionRecord, TransactionCoordinator> hosted) {
         followed.add(hosted);
         hosted.afterCommit(this::lookSoon);
     }
 
-    /// Leaders may have moved.
+    /// Retries pending markers after a metadata change, because leaders may have moved.
     void applied() {
         if (open.isEmpty()) return;
         all = true;

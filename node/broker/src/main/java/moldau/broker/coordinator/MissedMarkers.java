@@ -118,7 +118,7 @@ public final class MissedMarkers implements Component {
         try {
             boolean hasWritten = false;
             for (Producers.State each : open) hasWritten |= end(partition, each);
-            // A full disk takes the markers back, so the partition is looked at until nothing is missing.
+            // A full disk rolls the markers back, so the check repeats until none is missing.
             if (hasWritten) shard.loop().at(shard.clock().nowNanos() + AGAIN_NANOS, () -> leads(partition));
             shard.writeGathered();
         } catch (RuntimeException | Error failure) {

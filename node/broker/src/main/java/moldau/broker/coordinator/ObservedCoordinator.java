@@ -7,7 +7,7 @@ import moldau.state.Machine;
 import moldau.state.Runtime;
 import moldau.wire.batch.Batch;
 
-/// A coordinator as a [moldau.base.Witness] sees it, who compares it with a replay of its log.
+/// Exposes a coordinator to a [moldau.base.Witness], which compares its state with a replay of its log.
 public final class ObservedCoordinator<R> {
     private final Partition partition;
     private final Hosted<R, ?> hosted;
@@ -26,7 +26,7 @@ public final class ObservedCoordinator<R> {
         return partition;
     }
 
-    /// Null while it is loading, and after its leadership.
+    /// Returns the coordinator's state, or null while it loads and after it has resigned.
     public Machine<R> live() {
         return hosted.isActive() ? hosted.machine() : null;
     }

@@ -44,7 +44,7 @@ public final class ShareCoordinators implements Component {
         }
     };
 
-    /// The room that each leader is given while the node's memory for queues is used up.
+    /// The size to which each share partition's state may grow while the node's memory for queues is used up.
     private static final int SCARCE_ROOM_BYTES = 1_024;
 
     private final Shard shard;
@@ -120,10 +120,10 @@ public final class ShareCoordinators implements Component {
         account.holds(bytes);
     }
 
-    /// Cuts the log where the round before found that it could be: by now the snapshots that make the rest useless
-    /// are committed and on the platter, or nothing is cut.
+    /// Schedules the deletion of obsolete state records, up to the offset that the previous round found. Nothing is
+    /// deleted unless the snapshots that replace them are replicated and flushed by then.
     ///
-    /// @param neededFrom as of the log's `end`
+    /// @param neededFrom the first offset that was still needed when the log ended at `end`
     private void pruneLater(
             Partition partition, Hosted<ShareStateRecord, ShareCoordinator> hosted, long neededFrom, long end) {
         shard.loop().at(shard.clock().nanosIn(pruneMs), hosted.task(() -> {

@@ -26,7 +26,7 @@ import moldau.wire.message.EndTxnResponse;
 /// The transaction coordinators of one shard: one for each partition of `__transaction_state` that we
 /// lead there. On the shard's loop.
 public final class TransactionCoordinators implements Component {
-    /// Producers wait so long for an answer, or longer.
+    /// How long a write may wait for replication. Producers wait at least this long for a response.
     private static final int COMMIT_TIMEOUT_MS = 30_000;
     private static final long NO_ID = -1;
 
@@ -36,15 +36,15 @@ public final class TransactionCoordinators implements Component {
     private final CommitPauses pauses;
     private final Coordinators<TransactionRecord, TransactionCoordinator> coordinators;
 
-    /// Asks one coordinator.
+    /// An operation on one coordinator.
     ///
-    /// @param <A> what it answers
+    /// @param <A> the type of its result
     public interface Question<A> {
-        /// @param freshId a producer id nobody has had, if one was needed; else -1
+        /// @param freshId an unused producer id if one was needed, otherwise -1
         Decision<TransactionRecord, A> ask(TransactionCoordinator coordinator, long freshId);
     }
 
-    /// @param teller who brings markers to the leaders of partitions
+    /// @param teller sends markers to the leaders of partitions
     public TransactionCoordinators(
             Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Teller teller,
             MissedMarkers missed, BiConsumer<Partition, RuntimeException> cannotLoad) {
@@ -93,9 +93,9 @@ public final class TransactionCoordinators implements Component {
         ask(partition, reply, question, NO_ID);
     }
 
-    /// As [#ask], for questions that may need a producer id.
+    /// As [#ask], for operations that may need a new producer id.
     ///
-    /// @param needsId whether this one does, as things are
+    /// @param needsId decides that from the coordinator's current state
     public <A> void ask(
             int partition, Reply<A> reply, Predicate<TransactionCoordinator> needsId, Question<A> question) {
         withFreshId(partition, needsId, id -> ask(partition, reply, question, id));
@@ -119,10 +119,10 @@ public final class TransactionCoordinators implements Component {
         producerIds.next((id, error) -> then.accept(error == Errors.NONE ? id : NO_ID));
     }
 
-    /// Makes partitions part of a transaction, or verifies that they are. Unknown ones are refused, here where
-    /// they will be looked up when the transaction ends.
+    /// Adds partitions to a transaction, or verifies that they are in it. Unknown partitions are rejected by this
+    /// shard's metadata, which is also used to send the markers.
     ///
-    /// @param byLeader whether it is the partition's leader who asks
+    /// @param byLeader whether the request comes from the partition's leader
     public void addPartitions(
             int partition, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Reply<AddPartitionsToTxnResponse.Transaction> reply) {

@@ -9,7 +9,7 @@ import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
 
 /// Refuses to add partitions to a transaction if one of them does not exist, or if its leader has missed the deletion
-/// of its topic. None of the partitions is added then (behaviour 73).
+/// of its topic. None of the partitions is added then.
 final class Unknown {
     private Unknown() {}
 

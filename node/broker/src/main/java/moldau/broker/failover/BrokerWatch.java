@@ -23,13 +23,13 @@ import moldau.wire.message.BrokerHeartbeatResponse;
 /// Watches a few peers and this broker itself, four times a second, and puts what it observes into the broker's
 /// heartbeats. On the controller's loop.
 public final class BrokerWatch {
-    /// How long another node may take to answer the watch.
+    /// The timeout of a liveness probe to another node.
     public static final int ANSWER_MS = WatchedPeer.ANSWER_MS;
 
     private static final int PULSE_MS = 250;
-    /// While the cluster is too small, there is only its size to look at.
+    /// The check interval while the cluster is too small for fast failover.
     private static final int IDLE_PULSE_MS = 1_000;
-    /// A pulse that is this late shows that this node was paused, and that it would find all others overdue.
+    /// A timer that fires this late shows that this node was paused, so its peers would wrongly look overdue.
     private static final int OWN_PAUSE_MS = 250;
 
     private final int self;
@@ -48,8 +48,8 @@ public final class BrokerWatch {
     private Loop.Timer timer;
     private long dueMs;
 
-    /// @param listener which brokers use among themselves
-    /// @param way to other brokers, on the controller's loop
+    /// @param listener the inter-broker listener
+    /// @param way how to connect to other brokers from the controller's loop
     public BrokerWatch(
             int self, String listener, Link.Way way, Supplier<ClusterImage> image, OwnWatch own, FailoverParts parts) {
         this.self = self;
@@ -85,7 +85,7 @@ public final class BrokerWatch {
         return delays.patienceMs(way.clock().nowMs());
     }
 
-    /// Adds what this broker observes, and its pins, to a heartbeat.
+    /// Adds this broker's health observations and its [PinRequests] to a heartbeat.
     ///
     /// @param intervalMs when the next heartbeat will follow
     public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {

@@ -57,7 +57,7 @@ public final class Failovers {
         LOG.info("Broker {} is healthy again, and may rejoin the ISR after {} ms outside it", broker, outMs);
     }
 
-    /// The controller has told of these.
+    /// Adds the failovers from a controller's heartbeat response.
     public synchronized void heard(List<Failover> failovers) {
         for (Failover each : failovers) if (!recent.contains(each)) keep(each);
     }

@@ -6,12 +6,12 @@ import moldau.base.Clock;
 import moldau.base.Saturating;
 import moldau.wire.message.BrokerHeartbeatResponse;
 
-/// Knows until when the controller leaves this broker the partitions that it has pinned. Renewed on the controller's
-/// loop, and asked on any.
+/// The lease during which the controller will not move this broker's pinned leaderships. It is renewed on the
+/// controller's loop, and may be read on any.
 ///
 /// The lease is the broker's session. It counts from when a heartbeat was sent, so it ends here before it ends at the
-/// controller. A renewal counts only once the broker has applied the metadata that the controller had then, because
-/// the broker may have lost partitions between two heartbeats.
+/// controller. A renewal counts only once the broker has applied the metadata that the controller had then, because the
+/// broker may have lost partitions between two heartbeats.
 public final class LeaderLease {
     private static final Renewal NEVER = new Renewal(0, Long.MIN_VALUE, Long.MIN_VALUE);
 
@@ -23,10 +23,10 @@ public final class LeaderLease {
     private volatile Renewal newest = NEVER;
     private volatile Set<Integer> deadPeers = Set.of();
 
-    /// @param overdueNanos from when on the controller misses the next heartbeat
+    /// @param overdueNanos when the controller begins to consider the next heartbeat overdue
     private record Renewal(long metadataEnd, long overdueNanos, long endNanos) {}
 
-    /// @param appliedEnd of the metadata that all event loops act on
+    /// @param appliedEnd the end offset of the metadata that all event loops have applied
     public LeaderLease(Clock clock, LongSupplier appliedEnd) {
         this.clock = clock;
         this.appliedEnd = appliedEnd;
@@ -90,7 +90,8 @@ public final class LeaderLease {
         deadPeers = brokers;
     }
 
-    /// False for a broker that refuses connections. No lease is needed against that one.
+    /// Whether `broker` could have taken over a leadership. One that refuses connections cannot, so no lease is needed
+    /// against it.
     public boolean maySucceedUs(int broker) {
         return !deadPeers.contains(broker);
     }

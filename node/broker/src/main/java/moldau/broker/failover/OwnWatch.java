@@ -16,11 +16,12 @@ import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 /// An event loop that is late because it has much to do has not failed: its load would only follow the partitions to
 /// another broker.
 public final class OwnWatch {
-    /// No other node can confirm a stall, so it has to last longer than a silence.
+    /// A local stall must last this many times as long as a peer's silence, because no other node can confirm it.
     private static final int PATIENCE_FACTOR = 2;
     /// Looking for a hanging flush visits every partition, so it is done at every other pulse.
     private static final int FLUSH_CHECK_MS = 400;
-    /// A busy event loop explains late writes for so long, since complaints outlast their cause.
+    /// For this long after an event loop was busy, slow writes are attributed to load, because reports of them lag
+    /// behind.
     private static final int BUSY_MS = 6_000;
     /// Even on a crowded machine, a loop that is working gets so much processor time between two pulses.
     private static final long WORKING_NANOS_MIN = 2_000_000;
@@ -36,8 +37,8 @@ public final class OwnWatch {
     /// Nothing before this counts, because the whole node was paused.
     private long awakeSinceMs = Long.MIN_VALUE;
     private long limpsSinceMs = Long.MAX_VALUE;
-    /// When an event loop was last found working, but a whole pulse behind. The start is far enough from the limit to
-    /// be subtracted.
+    /// When an event loop was last found working, but a whole probe interval behind. The initial value can be
+    /// subtracted without overflow.
     private long behindMs = Long.MIN_VALUE / 2;
 
     /// Something that writes are waiting for.
@@ -110,16 +111,16 @@ public final class OwnWatch {
         probes.add(new Probe(loop, flushes));
     }
 
-    /// Before the start.
+    /// Sets the check for a slow leader. Call this before the start.
     ///
-    /// @param evidence is asked on any thread why this broker should hand its leaderships over, and gives null if not
+    /// @param evidence returns, on any thread, why this broker should give up its leaderships, or null
     public void limpsWhen(Supplier<String> evidence) {
         limping = evidence;
     }
 
-    /// Before the start.
+    /// Sets the check for slow writes. Call this before the start.
     ///
-    /// @param isStrained is asked on any thread whether the writes that this broker leads are slow
+    /// @param isStrained returns, on any thread, whether writes to this broker's leaders are slow
     public void isStrainedWhen(BooleanSupplier isStrained) {
         this.isStrained = isStrained;
     }

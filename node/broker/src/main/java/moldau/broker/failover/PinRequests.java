@@ -36,7 +36,9 @@ public final class PinRequests {
         listeners.add(task);
     }
 
-    /// @return the version of the pins from which on the caller may rely on this one
+    /// Asks the controller to pin this broker's leaderships of a topic.
+    ///
+    /// @return the version of the pins that the controller must have stored before the caller may rely on this one
     public synchronized long pin(Uuid topicId) {
         if (topics.merge(topicId, 1, Integer::sum) == 1) nextVersion();
         return version;
@@ -52,7 +54,9 @@ public final class PinRequests {
         tell();
     }
 
-    /// @return the version of the pins from which on the controller ignores the release
+    /// Withdraws a [#release].
+    ///
+    /// @return the first version of the pins without the release
     public synchronized long takeBack(Uuid topicId, int index) {
         released.remove(new Released(topicId, index));
         nextVersion();

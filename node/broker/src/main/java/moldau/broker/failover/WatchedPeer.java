@@ -10,11 +10,12 @@ import moldau.wire.conversation.Silence;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 import moldau.wire.message.Response;
 
-/// Keeps asking one life of another broker for a sign of life, by an ApiVersions request on the listener that
-/// replication uses. A peer that has never answered is never reported: it may not be listening yet, or the way to it
-/// may be misconfigured. On the controller's loop.
+/// Probes another broker, in one broker epoch, with ApiVersions requests on the inter-broker listener. A peer that has
+/// never responded is never reported: it may not be listening yet, or its address may be misconfigured. On the
+/// controller's loop.
 final class WatchedPeer implements Manner, Link.Reply {
-    /// After this the connection is made anew, since TCP retries ever more rarely on a network that was down.
+    /// The probe's timeout, after which it reconnects, because TCP backs off further and further on a network that was
+    /// down.
     static final int ANSWER_MS = 5_000;
 
     private static final long NEVER = Long.MAX_VALUE;
@@ -36,7 +37,8 @@ final class WatchedPeer implements Manner, Link.Reply {
     private long askedMs;
     private int failures;
     private boolean isAsking;
-    /// Since the last pulse. A peer that closes every connection must not keep this node busy.
+    /// Limits immediate reconnects to one per probe interval, so that a peer that closes every connection cannot keep
+    /// this node busy.
     private boolean hasReconnected;
     private boolean isRefusing;
     private boolean isClosed;
@@ -63,7 +65,7 @@ final class WatchedPeer implements Manner, Link.Reply {
         if (!isFenced || failures == 0 || nowMs - askedMs >= FENCED_PULSE_MS) ask();
     }
 
-    /// The silence so far says nothing about the peer.
+    /// Restarts the measurement of the peer's silence, because the time so far was not the peer's fault.
     void forget(long nowMs) {
         if (unansweredSinceMs != NEVER && !isRefusing) unansweredSinceMs = nowMs;
     }

@@ -9,7 +9,7 @@ import moldau.state.cluster.ClusterImage;
 /// Says who watches whom. Each broker is watched by the next few in the order of ids, so the cost for a node does not
 /// grow with the cluster. Those in other racks come first, because a rack may fail as a whole.
 final class Watchers {
-    /// The controller needs two witnesses, and one may be away.
+    /// How many brokers watch each one. The controller needs two reports, and one watcher may be down.
     private static final int OF_EACH = 3;
     /// A smaller cluster has no partition that could spare a replica.
     private static final int BROKERS_MIN = 3;

@@ -70,7 +70,7 @@ final class FetchWatches {
         return owners;
     }
 
-    /// Has the partition read again by the request that waits, or else by the next one.
+    /// Queues a changed partition to be read again by the waiting fetch, or else by the next one.
     void addNews(PartitionWatch watch) {
         Reading woken;
         synchronized (this) {
@@ -102,9 +102,9 @@ final class FetchWatches {
         return taken;
     }
 
-    /// Wakes `reading` once, at the next news.
+    /// Wakes `reading` once, when the next partition is queued by [#addNews].
     ///
-    /// @return false if there is news already, and then it is not woken
+    /// @return false if one is queued already, and then `reading` is not woken
     synchronized boolean awaitNews(Reading reading) {
         if (news.isEmpty()) waiting = reading;
         return news.isEmpty();

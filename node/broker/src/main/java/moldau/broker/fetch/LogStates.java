@@ -15,7 +15,7 @@ public final class LogStates {
 
     private LogStates() {}
 
-    /// @return null if there is nothing to tell
+    /// @return null if the response needs no log state
     static FetchResponse.LogState of(Log log, int replica, long fetchOffset) {
         if (replica == COPYING_CONSUMER) return ofCompaction(log);
         if (replica < 0 && replica != INSPECTING_REPLICA) return null;
@@ -31,7 +31,7 @@ public final class LogStates {
         return new FetchResponse.LogState(purgedEnd, log.purges().count(), hasGap, resumesAt, log.cleanEnd());
     }
 
-    /// Nothing notes what the compaction of remote segments removes, so a tiered log tells nothing.
+    /// Returns null for a tiered log, because nothing tracks what the compaction of remote segments removes.
     private static FetchResponse.LogState ofCompaction(Log log) {
         if (log.settings().tiering().isOn() || !log.settings().compacts() && log.purges().endOffset() == 0) return null;
         return new FetchResponse.LogState(log.purges().endOffset(), log.purges().count(), false, 0, log.cleanEnd());

@@ -7,7 +7,7 @@ import moldau.base.Guard;
 import moldau.broker.partition.Shard;
 import moldau.replication.isr.SessionFetches;
 
-/// What the watches of a fetch have in common whose partitions belong to one event loop.
+/// The state shared by a fetch's watches on the partitions of one event loop.
 final class LoopWatches implements Guard {
     final FetchWatches all;
     final Shard shard;
@@ -37,7 +37,7 @@ final class LoopWatches implements Guard {
         else if (addClosed(watch)) shard.loop().insist(task(this::endClosed));
     }
 
-    /// A watch that a bug leaves behind ends with its partition's next news.
+    /// Only reports the bug. A watch that it leaves behind ends at its partition's next change.
     @Override
     public void failed(Throwable bug) {
         shard.containment().report(Containment.Part.REQUEST, "the end of a fetch", bug);
@@ -50,7 +50,7 @@ final class LoopWatches implements Guard {
         fetches.add(terms.deadlineNanos(), terms.reader().waitMs(), shard.clock().nowMs());
     }
 
-    /// @return whether it is the first, so that the shard's loop has to be told
+    /// @return whether the list was empty, so that a task must be posted to the shard's loop
     private synchronized boolean addClosed(PartitionWatch watch) {
         if (closed == null) closed = new ArrayList<>();
         closed.add(watch);

@@ -5,7 +5,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Watch;
 import moldau.replication.isr.Leading;
 
-/// Watches one partition of a fetch from one read until its next news, and reports that to [FetchWatches]. On the
+/// Watches one partition of a fetch from one read until it changes, and reports that to [FetchWatches]. On the
 /// partition's event loop, except where a member says otherwise.
 final class PartitionWatch implements News {
     final Asked asked;
@@ -13,11 +13,11 @@ final class PartitionWatch implements News {
 
     /// The number of the last request that has read the partition. On the connection's loop.
     long request;
-    /// Whether the coming read is made only because of a sweep. The connection's loop sets it between reads.
+    /// Whether the next read is only the periodic one of all partitions. The connection's loop sets it between reads.
     boolean isSwept;
     /// Whether the last read found the partition quiet. The connection's loop looks at it between reads.
     boolean wasQuiet;
-    /// Whether it waits among the news of [FetchWatches], whose lock guards this field.
+    /// Whether this watch is queued in [FetchWatches], whose lock guards this field.
     boolean isQueued;
     /// The connection's loop sets it, perhaps while a read is on its way here.
     volatile boolean isClosed;
@@ -32,7 +32,7 @@ final class PartitionWatch implements News {
         this.loop = loop;
     }
 
-    /// Waits for news, for a fetch that has found too little.
+    /// Starts watching the partition, for a fetch that has found too little data.
     void begin(Partition partition) {
         assert seat == null : asked;
         if (!isClosed) seat = partition.watch(this);

@@ -110,7 +110,7 @@ final class SessionPartitions {
         }
     }
 
-    /// The watches for the request that has just taken what is due.
+    /// Returns the watches for the request that has just called [#takeDue].
     FetchWatches watches() {
         return watches;
     }

@@ -2,10 +2,10 @@ package moldau.broker.logging;
 
 import org.slf4j.LoggerFactory;
 
-/// Whether [LogLevels] can be used. A node in a program's test logs by what the program chose, and logback may be
-/// missing altogether; so this class names none of its types.
+/// Tells whether [LogLevels] can be used. An embedded node uses its host program's logging, where Logback may be
+/// missing, so this class refers to none of Logback's types.
 public final class Logback {
-    /// Why levels are neither shown nor changed without it.
+    /// The error for requests about log levels when Logback is not in use.
     public static final String MISSING =
             "This node is embedded in a program that does not use Logback. Set log levels in that program's logging"
                     + " configuration";

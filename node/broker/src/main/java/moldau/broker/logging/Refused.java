@@ -4,8 +4,7 @@ import moldau.base.Clock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells the operator why clients cannot write: they themselves see little more than that it takes
-/// long. On one loop.
+/// Logs why writes are rejected, because clients retry and see little more than a delay. It is used on one event loop.
 public final class Refused {
     private static final Logger LOG = LoggerFactory.getLogger(Refused.class);
 

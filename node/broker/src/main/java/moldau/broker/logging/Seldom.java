@@ -4,11 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import moldau.base.Clock;
 
-/// Keeps lines from filling the log that would come with every request: each subject's comes at
-/// most once a minute. On one loop.
+/// Limits repeated log lines to one per minute for each subject. It is used on one event loop.
 public final class Seldom {
     private static final long QUIET_NANOS = 60_000_000_000L;
-    /// Beyond it all are forgotten: some lines come early then.
+    /// Beyond this many subjects, all are forgotten, so some lines may repeat early.
     private static final int SUBJECTS_MAX = 1_000;
 
     private final Clock clock;

@@ -22,7 +22,8 @@ import moldau.wire.record.NoOpRecord;
 /// directory is formatted again. Nobody waits for it to be written. On the controller's loop.
 final class CommitMark {
     static final Path FILE = new Path("moldau-committed");
-    /// An idle cluster commits a record that changes nothing twice a second. The mark follows those in steps.
+    /// An idle cluster commits two no-op records per second. For those, the mark advances only in steps of this many
+    /// offsets.
     private static final int IDLE_STEP = 32;
 
     private final World world;
@@ -37,7 +38,7 @@ final class CommitMark {
 
     private enum State { IDLE, WRITING, STOPPED }
 
-    /// @param lane of the job that closes the log, which thereby comes after the last write
+    /// @param lane the worker queue of the job that closes the log, so that this job runs after the last write
     CommitMark(World world, Disk disk, Uuid directoryId, Log log, Object lane, Consumer<RuntimeException> broken) {
         this.world = world;
         this.disk = disk;

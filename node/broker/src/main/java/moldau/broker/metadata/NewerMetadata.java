@@ -6,8 +6,8 @@ import moldau.wire.WireReader;
 import moldau.wire.record.FeatureLevelRecord;
 import moldau.wire.record.MetadataRecord;
 
-/// The metadata is that of a newer release: what follows may mean what we do not know, so nothing
-/// of it can be used. The message is for people.
+/// Thrown when the cluster's `metadata.version` is newer than this release supports, so that later records could be
+/// misread. The message is meant for the operator.
 public final class NewerMetadata extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,7 @@ import moldau.log.Removal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Deletes the files that the metadata log has given up. The log does not depend on them, so a failure ends nothing.
+/// Deletes the files that the metadata log no longer uses. A failure to delete them is not fatal.
 final class Removals {
     private static final Logger LOG = LoggerFactory.getLogger(Removals.class);
 

@@ -19,7 +19,7 @@ public final class ReservingDisk implements Disk {
 
     private static final int PIECE_BYTES = 8 << 10;
     private static final int REFILL_BYTES = 1 << 20;
-    /// The reserve takes at most this part of a disk.
+    /// The reserve is at most the disk's size divided by this.
     private static final int DISK_PARTS = 20;
 
     private final Disk disk;
@@ -195,7 +195,7 @@ public final class ReservingDisk implements Disk {
             runWithRoom(0, () -> file.extend(size));
         }
 
-        /// A sync never runs on an event loop, so it is the time to win back what was released.
+        /// Also refills the reserve, which may block here because a sync never runs on an event loop.
         @Override
         public void sync() {
             file.sync();

@@ -11,15 +11,15 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.wire.Uuid;
 
-/// What clients tell of themselves (KIP-714), as each told it last and until it has been silent for a while.
-/// Written by all loops, each a few times a minute. Names come from outside: of each only letters, digits and
-/// underscores are kept, under a prefix that nothing else has.
+/// The latest metrics that each client has pushed (KIP-714), kept until it stops pushing. All event loops write here, a
+/// few times a minute. The names are untrusted, so they are reduced to letters, digits and underscores, and get a
+/// prefix of their own.
 public final class ClientFigures {
     private static final String PREFIX = "org.apache.kafka.";
     private static final int CLIENTS_MAX = 1_000;
     private static final int POINTS_MAX = 500;
     private static final int NAME_CHARS_MAX = 200;
-    /// Pushes that may be missed.
+    /// A client's metrics expire after this many push intervals.
     private static final int SILENT_TIMES = 3;
     private static final Metric CLIENTS = Metric.attribute(
             "kafka.server", "client-metrics", "instance-count", "Clients that push telemetry (KIP-714)");
@@ -37,8 +37,8 @@ public final class ClientFigures {
     }
 
     /// @param message OpenTelemetry's `MetricsData`
-    /// @param everyMs how often this client tells
-    /// @throws IllegalArgumentException if it is no such message
+    /// @param everyMs the client's push interval
+    /// @throws IllegalArgumentException if the message is malformed
     public void told(Uuid instance, String clientId, ByteBuffer message, long nowNanos, int everyMs) {
         var figures = new ArrayList<Figure>();
         for (Otlp.Point each : Otlp.read(message, POINTS_MAX)) {
@@ -65,7 +65,7 @@ public final class ClientFigures {
         }
     }
 
-    /// The client ends and has told its last.
+    /// Drops the metrics of a client that is terminating.
     public void forget(Uuid instance) {
         synchronized (clients) {
             clients.remove(instance);

@@ -7,7 +7,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 
-/// What a controller tells of its cluster, worked out of an image by whoever asks.
+/// Computes a controller's cluster metrics from a metadata image, on the caller's thread.
 public final class ClusterFigures {
     private static final Metric ACTIVE_BROKERS = gauge("ActiveBrokerCount", "Active (unfenced) brokers");
     private static final Metric FENCED_BROKERS = gauge(

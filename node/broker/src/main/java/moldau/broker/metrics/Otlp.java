@@ -15,7 +15,7 @@ import java.util.List;
 ///   NumberDataPoint  4: double, 6: int, 7: KeyValue  1: key  2: AnyValue  1: text
 /// ```
 final class Otlp {
-    /// @param tags names and values by turns
+    /// @param tags alternating names and values
     record Point(String name, List<String> tags, double value) {}
 
     private static final int VARINT_BITS_MAX = 63;
@@ -28,12 +28,12 @@ final class Otlp {
     }
 
     private interface Field {
-        /// @param part what is nested or text; null for a number
+        /// @param part the bytes of a nested message or a string; null for a number
         void read(int number, ByteBuffer part, long value);
     }
 
-    /// @param most points that are read; what is beyond is left out
-    /// @throws IllegalArgumentException if it is no such message
+    /// @param most the maximum number of points; further ones are skipped
+    /// @throws IllegalArgumentException if the message is malformed
     static List<Point> read(ByteBuffer message, int most) {
         var reader = new Otlp(most);
         try {

@@ -157,7 +157,7 @@ public record PartitionFigures(
         if (limit > 0) to.value(metric, Math.floor(100.0 * bytes / limit), tags);
     }
 
-    /// A broker without partitions has none of each.
+    /// Reports 0 for each total, so that a broker without partitions has these metrics too.
     public static void tellNone(Readings to) {
         for (Metric each : List.of(PARTITIONS, OFFLINE, LEADERS, ALL_UNDER_REPLICATED, ALL_UNDER_MIN_ISR,
                 ALL_AT_MIN_ISR, REASSIGNING, PRODUCERS)) {

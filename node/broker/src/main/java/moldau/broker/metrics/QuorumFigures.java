@@ -6,11 +6,11 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.metadata.MetadataLog;
 
-/// What a node tells of the quorum that keeps the metadata, and of its place in it.
+/// A snapshot of the metadata quorum's state, as this node sees it.
 ///
-/// @param state in Kafka's word, such as `leader`
-/// @param appliedEnd how far the metadata goes by which this node acts
-/// @param appliedAgoMs since this node last applied metadata
+/// @param state this node's role as Kafka names it, such as `leader`
+/// @param appliedEnd the end offset of the metadata that this node has applied
+/// @param appliedAgoMs the time since this node last applied metadata
 public record QuorumFigures(int leader, int epoch, String state, List<Integer> voters, long highWatermark, long end,
         long appliedEnd, long appliedAgoMs) {
     private static final String SERVER = "kafka.server";

@@ -1,6 +1,6 @@
-/// What is read of partitions, connections and the cluster when somebody asks for metrics: nothing here is
-/// kept or counted. What only a loop may look at is taken there as plain records ([PartitionFigures]); names are
-/// made of them by whoever asks, so that a loop is held up as shortly as possible.
+/// The metrics of partitions, connections and the cluster that are computed on demand. An event loop only copies its
+/// state into plain records such as [PartitionFigures]. The caller's thread builds the named metrics, so that the loop
+/// is barely delayed.
 ///
-/// What is counted all the time lies where it happens: `connection.RequestMeters`, `partition.Traffic`.
+/// Continuous counters are kept where the events happen: `connection.RequestMeters`, `partition.Traffic`.
 package moldau.broker.metrics;

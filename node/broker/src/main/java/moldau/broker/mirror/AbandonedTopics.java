@@ -19,8 +19,8 @@ import moldau.wire.mirror.TopicMirror;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the closing topics writable that no [MirrorManager] will release. The controller undeletes a mirrored topic
-/// as such a topic if its mirror was deleted meanwhile, or no longer selects it.
+/// Makes mirrored topics writable that are marked as closing, but that no [MirrorManager] will release. The controller
+/// marks a topic so when it is undeleted and its mirror is gone or no longer selects it.
 final class AbandonedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedTopics.class);
 

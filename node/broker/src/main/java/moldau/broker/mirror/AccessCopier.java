@@ -87,7 +87,8 @@ final class AccessCopier {
         });
     }
 
-    /// What is invalid here will stay so, and must not hold up a promotion.
+    /// Handles an error from creating an ACL or a quota. An invalid one is only noted, because a retry cannot help and
+    /// it must not block a promotion.
     private static void refused(short error, String what, String message, MirrorNotes notes) {
         if (error == Errors.NONE) return;
         if (error == Errors.INVALID_REQUEST) notes.notCopied(MirrorFailure.text(error, what, message));
@@ -121,7 +122,8 @@ final class AccessCopier {
         return values == null ? null : values.get(quota.key());
     }
 
-    /// Hosted services have users of their own and may not answer, which is no problem.
+    /// Notes the SCRAM users that differ between the clusters. Hosted services may refuse to list theirs, which is not
+    /// an error.
     private CompletableFuture<Void> users(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
         var request = new DescribeUserScramCredentialsRequest(List.of());

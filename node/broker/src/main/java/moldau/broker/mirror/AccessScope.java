@@ -63,7 +63,8 @@ public final class AccessScope {
         return new AccessScope(mirror, mirrored, writable, local.names(), acls);
     }
 
-    /// Whether the mirror also copies what does not bear on its topics. In a cluster in use that takes a request.
+    /// Whether the mirror also copies state unrelated to its topics. If this cluster has writable topics, the operator
+    /// must ask for that.
     boolean isWholeCluster() {
         return !isShared() || mirror.namesCopies();
     }

@@ -21,10 +21,10 @@ import moldau.wire.mirror.TopicMirror;
 
 /// Decides which ACLs a mirror creates and deletes.
 ///
-/// What the source removes is removed here only if the mirror has seen the source have it. Nothing else tells a copied
-/// ACL from one that was made here. What applications of this cluster rely on is never changed: see [AccessScope].
+/// An ACL is deleted here only if the mirror has seen it on the source before, because nothing else tells a copied ACL
+/// from a local one. ACLs that this cluster's applications rely on are never changed: see [AccessScope].
 ///
-/// @param seen what the next decision is to know of the source
+/// @param seen the source's ACLs to remember for the next decision
 public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
     private static final byte ANY = 1;
     /// Asks for all ACLs.
@@ -36,7 +36,7 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
     /// @param authorizer the brokers' `authorizer.class.name`
     public record Here(LocalTopics topics, Collection<String> coming, String authorizer, Set<Acl> acls) {}
 
-    /// @param answer the source's, to [#ALL]
+    /// @param answer the source's response to [#ALL]
     /// @param seen from the last decision; empty for the first
     public static AclChanges of(
             MirrorDefinition mirror, DescribeAclsResponse answer, Here here, Set<Acl> seen, MirrorNotes notes) {
@@ -89,7 +89,8 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
                 && !acl.resourceName().equals(Acl.ANY);
     }
 
-    /// Who administers the source, or is one of its brokers, is not thereby trusted with this cluster.
+    /// Whether an ACL is about administering the cluster. Those are not copied, because the source's admins and brokers
+    /// are not trusted here.
     private static boolean isAdministrative(Acl acl) {
         return acl.resourceType() == ResourceType.CLUSTER.code()
                 && acl.operation() != AclOperation.IDEMPOTENT_WRITE.code();
@@ -122,7 +123,8 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
         String stale = names(extra.stream()
                 .filter(each -> !isRevoked.test(each) && !isAdministrative(each) && scope.governsMirrored(each)));
         if (!stale.isEmpty()) {
-            // In a failback they are from before the failover, and the standby has probably revoked them.
+            // In a failback, these ACLs date from before the failover, and the standby cluster has probably revoked
+            // them.
             String text = "the removal of ACLs that only this cluster has. Delete those that were revoked: " + stale;
             if (mirror.isFailback()) notes.leftOut(text);
             else notes.notCopied(text);

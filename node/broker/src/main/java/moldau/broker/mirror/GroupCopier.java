@@ -40,12 +40,13 @@ final class GroupCopier {
     private final TargetCluster target;
     private final Clock clock;
     private final GroupSettingsCopier settings;
-    /// What needs no second commit, by group.
+    /// The offsets that are already copied and need no further commit, by group.
     private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
     /// The highest offsets that this manager may have committed and has not replaced since, by group. They are kept as
     /// long as this cluster has the group, because the source may delete its own and begin it again further back.
     private final Map<String, Map<TopicPartition, Long>> sent = new HashMap<>();
-    /// The topics that `copied` speaks of. One that is deleted here and copied again has lost its offsets.
+    /// The ids of the topics in `copied`. A topic that is deleted here and mirrored again has lost its committed
+    /// offsets.
     private List<Uuid> topicIds = List.of();
     private long forgetsMs = Long.MIN_VALUE;
 
@@ -162,7 +163,8 @@ final class GroupCopier {
             if (kept.isEmpty()) copied.put(group, wanted);
             else notes.notCopied("the offsets of group " + Printable.escape(group) + ", which is further here");
         };
-        // Its consumers would repeat records, or skip those of a partition for which they have no offset.
+        // A group that is behind counts as left out: its consumers would repeat records, or skip a partition without an
+        // offset.
         Consumer<String> refused = text -> {
             if (behind.isEmpty()) notes.notCopied(text);
             else notes.leftOut(text + ", and is behind the source in " + MirrorNotes.some(

@@ -31,7 +31,8 @@ final class GroupOffsetReader {
     /// @param isMirrored whether a mirror has set it, and not a consumer or an operator
     record Committed(
             long offset, int leaderEpoch, String metadata, boolean isShare, ShareProgress state, boolean isMirrored) {
-        /// Returns what a mirror commits for it in a log that has the offsets from `start` to before `end`.
+        /// Returns this offset as the mirror commits it: clamped to the log's range from `start` to `end`, without a
+        /// leader epoch.
         Committed within(long start, long end) {
             long inside = Math.clamp(offset, start, end);
             ShareProgress kept = state == null ? null : ShareStateCopy.read(stateBytes(), inside, end);

@@ -15,7 +15,7 @@ final class GroupSettingsCopier {
     private static final int AT_ONCE = 100;
 
     private final TargetCluster target;
-    /// The settings that each group had at the source when it was last level here.
+    /// The keys that each group had set at the source when both clusters last matched.
     private final Map<String, Set<String>> seen = new TreeMap<>();
 
     GroupSettingsCopier(TargetCluster target) {

@@ -32,7 +32,8 @@ public final class MirrorBoard {
     private volatile SchemaImporter importer = (_, _) -> CompletableFuture.failedFuture(
             new IllegalStateException("this broker has no schema registry"));
 
-    /// The schema registry is no part of the broker, so whoever has one lends it.
+    /// Imports schemas from the source's registry. It is supplied from outside, because the registry is not part of the
+    /// broker.
     public interface SchemaImporter {
         /// Must not block. The message of a failure is shown to the operator.
         ///

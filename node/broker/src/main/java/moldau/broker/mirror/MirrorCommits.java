@@ -26,7 +26,8 @@ public final class MirrorCommits {
         String[] sender = request.memberId().substring(PREFIX.length()).split(" ", 2);
         String state = image.config(ConfigResource.ALL_BROKERS)
                 .get(MirrorDefinition.key(sender[0], MirrorDefinition.STATE));
-        // A stand-in has no version to go by, so its commits count only while their topics are closing.
+        // A placeholder for a missing mirror has no version to check, so its commits count only while their topics are
+        // closing.
         boolean isStandIn = request.memberId().equals(memberId(MirrorDefinition.standIn(sender[0])));
         return (isStandIn || sender.length == 2 && sender[1].equals(state)) && request.topics().stream()
                 .map(each -> TopicMirror.of(image.config(ConfigResource.topic(each.name()))::get))

@@ -48,9 +48,9 @@ public final class MirrorLoop implements Component {
     /// Why the security settings of a mirror cannot be used.
     private final Map<String, String> unusable = new TreeMap<>();
     private Sorted<String, String> settings = Sorted.empty();
-    /// As the metadata has them.
+    /// The mirrors as they are stored in the metadata.
     private Map<String, MirrorDefinition> stored = Map.of();
-    /// With the settings of their credentials files, which must never be stored.
+    /// The mirrors with the settings from their credentials files, which must never be stored.
     private Map<String, MirrorDefinition> mirrors = Map.of();
     /// Null until it is needed.
     private TargetCluster target;
@@ -74,7 +74,8 @@ public final class MirrorLoop implements Component {
         this.logins = new OutgoingLogins(parts.world(), parts.plugins());
     }
 
-    /// The next tick connects again. Every round and every fetch begins from what the two clusters have.
+    /// Discards all connections and state after a bug. The next tick reconnects, and continues from what the two
+    /// clusters have.
     private void forget() {
         fetchers.values().forEach(SourceFetcher::close);
         fetchers.clear();

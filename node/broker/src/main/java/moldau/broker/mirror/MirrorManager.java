@@ -18,8 +18,8 @@ import moldau.wire.mirror.MirrorReport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Does, round after round, what one mirror needs beside its records. It stores nothing: every round compares the two
-/// clusters afresh, so another broker can take over at any moment.
+/// Periodically copies everything of one mirror but its records, and drives its promotion. It stores nothing: every
+/// round compares the two clusters again, so another broker can take over at any moment.
 final class MirrorManager {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorManager.class);
     private static final long ROUND_MS = 3_000;
@@ -99,7 +99,8 @@ final class MirrorManager {
             source = null;
         }
         if (mirror.phase().isOver()) {
-            // What is missing stays on show, because a promotion can end before its command has looked once.
+            // The notes on what was not copied are kept, because a promotion can finish before its command first polls
+            // the status.
             notes.forEach((name, said) -> {
                 if (!name.equals(PROMOTION)) said.keepMissing();
             });
@@ -154,7 +155,8 @@ final class MirrorManager {
         if (isClosed) return Steps.done();
         var said = new MirrorNotes();
         return Steps.noting(work.apply(said), said::problem).thenRun(() -> {
-            // What is missing here matters most when the source is lost, and cannot be found out again then.
+            // The earlier notes on what was not copied are kept. They matter most when the source is down, and cannot
+            // be recomputed then.
             if (isUnfinished(SOURCE) && said.holdsUp() && notes.containsKey(name)) said.addMissing(notes.get(name));
             notes.put(name, said);
             for (MirrorReport.Note each : said.of(last.name())) {

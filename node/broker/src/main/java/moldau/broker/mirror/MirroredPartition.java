@@ -24,16 +24,17 @@ import moldau.wire.mirror.MirrorProgress.State;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One mirrored partition during one leadership: what it asks of the source, and what it makes of the answers.
+/// Builds the fetches from the source for one mirrored partition during one leadership, and handles the responses.
 ///
-/// Nothing is stored about a stop. Its cause is found again from the two logs, by every leader and every few seconds.
+/// The stopped state is not stored. Every leader finds its cause again from the two logs, every few seconds.
 final class MirroredPartition {
     static final String EPOCH_TOO_LOW = "the controller has not yet raised the leader epoch above the source's";
 
     private static final Logger LOG = LoggerFactory.getLogger(MirroredPartition.class);
     private static final long RETRY_MS = 200;
     private static final long STOPPED_RETRY_MS = 5_000;
-    /// A source without topic ids that was not heard for so long may have another topic under the name.
+    /// After this long without a response, a source without topic ids may have recreated the topic, so its log is
+    /// verified again.
     private static final long TRUSTED_MS = 2_000;
     /// The leader waits for its followers beyond this, or a fast source would push them out of the ISR.
     private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
@@ -121,7 +122,7 @@ final class MirroredPartition {
         return partition.shard().clock().nowMs();
     }
 
-    /// Lets it try again at once: a setting has changed.
+    /// Ends the retry backoff, because a setting has changed.
     void wake() {
         resumesMs = Long.MIN_VALUE;
         if (tombstones != null) noteRetention();
@@ -349,7 +350,8 @@ final class MirroredPartition {
         return -1;
     }
 
-    /// Times decide only where the source cannot tell.
+    /// Whether no tombstone or marker was missed. Elapsed time decides only if the source does not report its
+    /// compaction.
     private boolean hasAllTombstones(FetchResponse.LogState source, boolean isCompacted) {
         Log log = partition.log();
         return switch (deletions.check(source, log.endOffset())) {
@@ -445,7 +447,7 @@ final class MirroredPartition {
         String skip = MirrorProgress.SKIP + end;
         // Streams deletes the records of a repartition topic as soon as it has processed them.
         boolean isNoLoss = start <= partition.mirror().start(index()) || topic().endsWith("-repartition");
-        // A first copy that goes on from there has all that a mirror would get if it were created now.
+        // During the initial copy, skipping ahead loses nothing that a mirror created now would get.
         isNoLoss |= end < partition.mirror().firstEnd(index());
         if (isNoLoss || partition.mirror().accepts(index(), skip)) {
             LOG.info("Mirror {} moves {} from offset {} to the source's log start offset {}",
@@ -482,7 +484,7 @@ final class MirroredPartition {
         }
     }
 
-    /// Trouble that may pass does not hide a stop. Only an answer that lets the partition go on ends one.
+    /// Backs off after a transient problem. A stopped partition stays stopped until a response lets it continue.
     void waits(String why) {
         sourceLog = SourceLog.UNVERIFIED;
         resumesMs = nowMs() + (state == State.STOPPED ? STOPPED_RETRY_MS : RETRY_MS);
@@ -549,7 +551,8 @@ final class MirroredPartition {
         return true;
     }
 
-    /// Until this leader has been level with the source once, the age of the newest record has to do.
+    /// Returns the lag in time. Until this leader has caught up with the source once, the newest record's age is the
+    /// estimate.
     private long lagMs(long end) {
         if (lag.isLevel(end, nowMs())) return 0;
         long measured = lag.levelMsAgo(nowMs());

@@ -30,7 +30,7 @@ final class Promotion {
     private final Clock clock;
     private Observation observed;
     private long stillSinceMs;
-    /// The version in which nothing but `observed` has been seen; -1 if there is none.
+    /// The mirror version during which the source has always matched `observed`; -1 if there is none.
     private int finalVersion = -1;
     private boolean areGroupsFinal;
 

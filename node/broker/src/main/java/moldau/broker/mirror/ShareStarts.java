@@ -81,7 +81,8 @@ public final class ShareStarts {
         }
     }
 
-    /// What workers have finished here stays, unless the source has something to say about single records.
+    /// Whether the group's state here needs no update. Local members' progress is kept unless the source has per-record
+    /// state.
     private static boolean isLevel(Committed here, Committed next) {
         return here != null && here.offset() == next.offset() && (Arrays.equals(here.stateBytes(), next.stateBytes())
                 || !here.isMirrored() && next.stateBytes().length == 0);

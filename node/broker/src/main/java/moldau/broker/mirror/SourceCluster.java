@@ -99,7 +99,7 @@ final class SourceCluster implements BrokerCalls {
     }
 
     private record Handshakes(Guard bugs) implements TlsNetwork.Failed {
-        /// Only a listener hears of this. A mirror gets the reason when its connection is closed.
+        /// Only called for incoming connections. A mirror gets the reason when its connection is closed.
         @Override
         public void handshakeFailed(Endpoint peer, String why) {}
 

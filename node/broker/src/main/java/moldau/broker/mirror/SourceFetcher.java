@@ -33,7 +33,7 @@ final class SourceFetcher {
     private static final int WAIT_MS = 250;
     private static final int ANSWER_MS = 30_000;
     private static final int ANSWER_BYTES = 4 << 20;
-    /// A full answer is larger than its records, by a row for each partition.
+    /// The expected size limit of a response: its records, plus the fields of each partition.
     private static final int TRUSTED_ANSWER_BYTES = ANSWER_BYTES + (1 << 20);
     private static final int PARTITION_BYTES = 1 << 20;
     private static final int THROTTLED_BYTES_MIN = 1 << 10;
@@ -47,7 +47,8 @@ final class SourceFetcher {
     /// A mirror that is level with a busy source would fetch nearly every batch by itself, which costs both clusters
     /// more than the bytes do. After an answer that left nothing at the source, it lets batches gather for this long.
     private static final long GATHER_NANOS = 25_000_000L;
-    /// Each raise makes all partitions of a topic change their epoch, so it leaves room for some elections.
+    /// How far above the source's the leader epoch is raised. A raise affects all partitions of a topic, so it leaves
+    /// room for several elections.
     private static final int EPOCH_ROOM = 10;
 
     private final Shard shard;
@@ -57,7 +58,7 @@ final class SourceFetcher {
     private final SourceCluster source;
     private final Peers fetches;
     private final Portion portion = new Portion(ANSWER_BYTES);
-    /// Those that got records last come last, so that all get their share of a full answer.
+    /// The partitions in fetch order. One that gets records moves to the end, so that full responses starve none.
     private final Set<MirroredPartition> partitions = new LinkedHashSet<>();
     /// The brokers of the source that have a fetch under way, or the pause after one.
     private final Set<Integer> busy = new TreeSet<>();
@@ -110,7 +111,7 @@ final class SourceFetcher {
 
     private void refreshed() {
         unreachable = "";
-        // A fetch from a leader that has died may not end for long, and its partitions need not wait for that.
+        // A fetch from a dead leader may hang for a long time, so partitions whose leader has moved abandon it.
         for (MirroredPartition each : partitions) {
             SourceCluster.Topic topic = source.topic(each.topic());
             SourceCluster.Leader leader = topic == null ? null : topic.leaders().get(each.index());

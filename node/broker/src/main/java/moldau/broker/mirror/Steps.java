@@ -44,7 +44,7 @@ final class Steps {
         });
     }
 
-    /// Ends a chain of steps. A future would keep a bug to itself, so the bug goes to the mirror's guard, later.
+    /// Ends a chain of steps. A future would swallow an unexpected exception, so it is passed to the mirror's guard.
     static void finish(CompletableFuture<?> last, Loop loop, Guard guard) {
         last.whenComplete((_, bug) -> {
             if (bug == null) return;

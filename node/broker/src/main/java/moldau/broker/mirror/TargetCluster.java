@@ -134,7 +134,7 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
         });
     }
 
-    /// Moves the mirror on, unless somebody else has moved it since `from`.
+    /// Changes the mirror's phase, unless the mirror has been changed since `from`.
     CompletableFuture<Void> advance(MirrorDefinition from, MirrorPhase to) {
         assert from.phase().mayBecome(to) : from.phase() + " to " + to;
         return alter(ConfigResource.ALL_BROKERS,

@@ -33,8 +33,8 @@ final class TombstoneGuard {
     private long recountOffset;
     private long recounted;
 
-    /// @param sinceMs when the mirror took up the topic
-    /// @param newestMs the newest timestamp in the log. One in the future says nothing.
+    /// @param sinceMs when the mirror began to copy the topic
+    /// @param newestMs the newest timestamp in the log, which is ignored if it is in the future
     TombstoneGuard(long sinceMs, long newestMs, long nowMs) {
         this.completeMs = newestMs > nowMs ? sinceMs : Math.max(sinceMs, newestMs);
     }

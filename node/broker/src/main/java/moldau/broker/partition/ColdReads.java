@@ -10,21 +10,23 @@ import moldau.wire.Uuid;
 /// straight from the disk would stop the loop, and with it all its producers, for as long as the disk takes. The fetch
 /// finds nothing meanwhile, and then hears [Partition#news]. On the shard's loop.
 public final class ColdReads {
-    /// Readers so near the end of a log do not pay for asking the system.
+    /// Reads within this many bytes of a log's end are assumed to be in the page cache, which saves a system call.
     public static final int NEWEST_BYTES = 256 << 10;
-    /// A reader that takes less at a time has so much asked about and loaded, to serve its next fetches too.
+    /// The smallest range that is checked and loaded, so that it also serves a small reader's next fetches.
     private static final int BYTES_MIN = 256 << 10;
     /// Each range that waits keeps a file open. Further ones are sent from the disk.
     private static final int LOADING_MAX = 256;
     private static final int LOADED_MAX = 1024;
-    /// Asking costs a tenth of sending. After so many cached ranges in a row, only samples are asked about.
+    /// A page cache check costs a tenth as much as sending. After this many cached ranges in a row, only samples are
+    /// checked.
     public static final int TRUSTED_AFTER = 256;
     public static final int SAMPLE_EVERY = 7;
 
     private final Shard shard;
     /// The size of each range.
     private final Map<Place, Integer> loading = new HashMap<>();
-    /// These are sent without asking again, because a file system with a cache of its own never calls them cached.
+    /// The ranges that were just loaded. They are not checked again, because a file system with its own cache never
+    /// reports them as cached.
     private final LinkedHashSet<Place> loaded = new LinkedHashSet<>();
     private long cachedInARow;
 

@@ -1,6 +1,6 @@
 package moldau.broker.partition;
 
-/// Told of every move of a partition's high watermark: the coordinator that lives on that partition.
+/// Notifies a partition's coordinator whenever the high watermark advances.
 public interface CommitListener {
     void committed(long highWatermark);
 }

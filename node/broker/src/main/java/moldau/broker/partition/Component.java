@@ -3,28 +3,28 @@ package moldau.broker.partition;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Uuid;
 
-/// Something that lives on one shard from the start of its broker to the stop, and hears what becomes of the
-/// shard's partitions: a coordinator, the fetchers, the upkeep. All on the shard's loop.
+/// A service that runs on one shard for the life of the broker and reacts to changes of its partitions, such as a
+/// coordinator, the replica fetchers or log maintenance. All methods are called on the shard's event loop.
 ///
-/// A component says what concerns it and leaves the rest.
+/// A component overrides only the callbacks that it needs.
 public interface Component {
-    /// The broker runs.
+    /// Called when the broker starts.
     default void start() {}
 
-    /// We lead a partition from now on.
+    /// Called when this broker becomes the partition's leader.
     default void leads(Partition partition) {}
 
     default void leadsNoMore(Partition partition) {}
 
-    /// Follows another leader or in another epoch, or nobody: [Partition#following] tells.
+    /// Called when a follower gets a new leader or leader epoch, or has no leader any more. See [Partition#following].
     default void follows(Partition partition) {}
 
     /// A bug has ended this broker's replica: [Shard#isDropped] holds until its log is open again.
     default void dropped(Uuid topicId, int index) {}
 
-    /// All of a change is in force on this shard, and the shard's image is the one after it.
+    /// Called after a metadata change is fully applied on this shard, whose image then includes it.
     default void applied(ClusterDelta delta) {}
 
-    /// Begins nothing any more; the logs are closed next.
+    /// Called before the logs are closed. The component must start no further work.
     default void stop() {}
 }

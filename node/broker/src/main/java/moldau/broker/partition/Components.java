@@ -5,11 +5,11 @@ import java.util.List;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Uuid;
 
-/// The components of one shard, told of everything in the order in which they were added.
+/// Passes each callback to all components of one shard, in the order in which they were added.
 public final class Components implements Component {
     private final List<Component> all = new ArrayList<>();
 
-    /// Before the start only.
+    /// Must be called before [#start].
     public void add(Component component) {
         all.add(component);
     }

@@ -13,10 +13,10 @@ public interface FutureReplica {
     /// Where the copy lies.
     LogDir logDir();
 
-    /// Whether the controller is being told that the replica lies there.
+    /// Whether the move has reached the step that reports the new directory to the controller.
     boolean isTold();
 
-    /// Whether all that is written, cut and synced in the log is so in the copy too.
+    /// Whether the copy has caught up, so that every append, truncation and flush is applied to both logs.
     boolean isTwin();
 
     /// Something was written to the log.
@@ -25,16 +25,16 @@ public interface FutureReplica {
     /// The log's start offset rose.
     void startRose();
 
-    /// More of the log is synced, and of a twin as well.
+    /// Called after a flush of the log, which included the copy if [#isTwin] is true.
     void synced();
 
-    /// A twin could not be synced.
+    /// Called when flushing the copy has failed.
     void unsynced(DiskFault failure);
 
-    /// The log was cut at `offset`.
+    /// Called after the log was truncated to `offset`.
     void truncatedTo(long offset);
 
-    /// The log was emptied, and begins anew.
+    /// Called after the whole log was truncated.
     void truncatedFully();
 
     /// Retention was applied to the log.

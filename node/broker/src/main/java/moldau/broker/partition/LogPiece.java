@@ -7,13 +7,15 @@ import moldau.log.AbortedTransaction;
 import moldau.log.tier.RemoteRun;
 import moldau.wire.batch.Batches;
 
-/// Batches in a row on the heap, of which the last may be cut off.
+/// Consecutive batches on the heap, of which the last may be incomplete.
 ///
-/// @param aborted the transactions that reach into them, if only committed records are read
+/// @param aborted the aborted transactions that overlap them, for `read_committed`
 public record LogPiece(ByteBuffer bytes, List<AbortedTransaction> aborted) {
-    /// Reads what a consumer may see from the batch of `from` on, from the disk or the tier. The first batch is whole.
+    /// Reads the batches that a consumer may see from offset `from` on, from the disk or from remote storage. The first
+    /// batch is complete.
     ///
-    /// @return null if there is nothing, or the tier is being asked: the partition has news then
+    /// @return null if there are none, or if a remote read is pending, after which the partition's watchers are
+    ///     notified
     public static LogPiece read(Partition partition, long from, int bytesMax, boolean committedOnly) {
         if (partition.isRemote(from)) {
             RemoteRun run = partition.tier().read(from, bytesMax, true, committedOnly);

@@ -1,7 +1,7 @@
 package moldau.broker.partition;
 
-/// What fast failover is told and asked about the partitions of a shard. The default methods are Kafka's behavior. On
-/// the shard's loop.
+/// The hooks through which fast failover observes and controls a shard's partitions. The default methods are Kafka's
+/// behavior. On the shard's loop.
 public interface Oversight {
     /// Kafka's timeouts alone decide.
     Oversight NONE = new Oversight() {};

@@ -9,6 +9,6 @@ public interface RetentionHolds {
 
     /// Returns the offset before which retention may delete records now, which is `expiredEnd` at most.
     ///
-    /// @param again runs later if it takes time to find out that more may go, and is to ask once more
+    /// @param again runs later if a background check finds that more may be deleted, and should call this method again
     long deletableBefore(Partition partition, long expiredEnd, Task again);
 }

@@ -7,22 +7,22 @@ import moldau.log.tier.TierReader;
 
 /// The remote tier of one partition, as readers see it. On the partition's loop; nothing here waits for the store.
 public interface Tier {
-    /// Of a partition whose broker has no tier, or that is not tiered.
+    /// The instance for a partition without remote storage.
     Tier NONE = new Tier() { };
 
-    /// As a local read, of an offset for which [Partition#isRemote] holds.
+    /// Reads from an offset for which [Partition#isRemote] is true.
     ///
-    /// @return null if it is not at hand: it is fetched then, and the partition's watchers hear when to ask again
+    /// @return null if the data is not cached; it is then downloaded, and the partition's watchers are notified
     default RemoteRun read(long offset, int bytesMax, boolean wholeFirst, boolean committedOnly) {
         return null;
     }
 
-    /// A reader has no memory for records now. The partition's watchers hear when to ask again.
+    /// Notifies the partition's watchers later, so that a reader that has no memory for records now can retry.
     default void remindLater() {}
 
     /// Finds the first record below the local log whose timestamp is `timestampMs` or later.
     ///
-    /// @param found gets null if the tier does not tell in time
+    /// @param found gets null if remote storage does not respond in time
     default void search(long timestampMs, Consumer<Found> found) {
         found.accept(null);
     }
@@ -37,19 +37,19 @@ public interface Tier {
         return 0;
     }
 
-    /// Finds where a follower can begin whose leader has `offset` in the tier only.
+    /// Finds where a follower can start its log if the leader has `offset` only in remote storage.
     ///
-    /// @param epoch of that offset at the leader
-    /// @param found gets null if the tier does not tell now
+    /// @param epoch the leader epoch of that offset
+    /// @param found gets null if remote storage cannot provide this now
     default void beginning(long offset, int epoch, Consumer<Beginning> found) {
         found.accept(null);
     }
 
-    /// Whether a replica that does not lead yet may begin to in `epoch`. If not, it is made to when it may.
+    /// Whether this replica may become the leader in `epoch` now. If not, it is made the leader as soon as it may.
     default boolean mayLead(int epoch) {
         return true;
     }
 
-    /// A log may begin at `offset`, knowing `past`.
+    /// An offset at which a local log can start, with the leader epochs and the producer state before it.
     record Beginning(long offset, TierReader.Past past) {}
 }

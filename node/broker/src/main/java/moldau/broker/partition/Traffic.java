@@ -12,8 +12,8 @@ import moldau.base.metrics.Readings;
 import moldau.state.share.Acknowledgement;
 import moldau.wire.batch.Validated.Flaw;
 
-/// What one shard counts of records that come and go, by topic and in all. Written on its loop, read by
-/// anybody.
+/// One shard's traffic metrics, by topic and in total. They are written on its event loop, and may be read on any
+/// thread.
 public final class Traffic {
     private static final String SERVER = "kafka.server";
     private static final String TOPICS = "BrokerTopicMetrics";
@@ -49,7 +49,7 @@ public final class Traffic {
             SERVER, "ShareGroupMetrics", "RecordAcknowledgementsPerSec",
             "Records acknowledged by members of share groups");
 
-    /// One figure of a topic.
+    /// One of the `BrokerTopicMetrics`.
     private enum Figure {
         BYTES_IN("BytesInPerSec", "Bytes produced by clients", it -> it.bytesIn),
         RECORDS_IN("MessagesInPerSec", "Records produced by clients", it -> it.recordsIn),
@@ -74,7 +74,7 @@ public final class Traffic {
             this.counter = counter;
         }
 
-        /// Copies are only counted in all, as Kafka does.
+        /// Whether the metric is also reported by topic. As in Kafka, replication bytes have only a total.
         boolean isOfTopics() {
             return this != REPLICATION_IN && this != REPLICATION_OUT;
         }
@@ -136,9 +136,9 @@ public final class Traffic {
         all.recordsIn.add(records);
     }
 
-    /// A client's batch was refused.
+    /// Counts a rejected batch.
     ///
-    /// @param tooLarge its bytes if they were too many, else 0
+    /// @param tooLarge the batch's size if it was rejected as too large, otherwise 0
     public void refused(String topic, long tooLarge) {
         for (OfTopic of : new OfTopic[] {of(topic), all}) {
             of.writes.one();
@@ -152,7 +152,7 @@ public final class Traffic {
         invalid[flaw.ordinal()].one();
     }
 
-    /// Somebody looked for records.
+    /// Counts one read of a partition for a fetch.
     public void lookedUp(String topic, boolean failed) {
         OfTopic of = of(topic);
         of.reads.one();
@@ -168,7 +168,7 @@ public final class Traffic {
         all.bytesOut.add(bytes);
     }
 
-    /// What a member of a share group has said counts. A gap is no record.
+    /// Counts the records of a share group's acknowledgement. Gaps have no records, and are not counted.
     public void acknowledged(Acknowledgement said) {
         if (said.kind() == Acknowledgement.Kind.GAP) return;
         acknowledged.get(said.kind()).records().add(said.last() - said.first() + 1);
@@ -190,7 +190,7 @@ public final class Traffic {
         all.replicationIn.add(bytes);
     }
 
-    /// The replicas in sync of a partition that is led here are others.
+    /// Counts an ISR shrink or expansion, given the ISR's size before and after.
     public void inSyncChanged(int before, int now) {
         if (now < before) isrShrinks.one();
         else if (now > before) isrExpands.one();
@@ -211,15 +211,15 @@ public final class Traffic {
         flushes.add(nanos);
     }
 
-    /// Readers whose partitions are remembered between their requests.
+    /// Updates the metrics of the fetch session cache.
     ///
-    /// @param lost how many had to make room for others since the start
+    /// @param lost the number of evictions since the start
     public void fetchSessions(int now, int lost) {
         fetchSessions = now;
         fetchSessionsLost = lost;
     }
 
-    /// The topic is gone; what is in the sum stays there.
+    /// Drops a deleted topic's metrics. The totals keep its counts.
     public void forget(String topic) {
         topics.remove(topic);
     }

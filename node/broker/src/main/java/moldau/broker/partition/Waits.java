@@ -4,8 +4,8 @@ import moldau.base.metrics.Counter;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 
-/// Requests of one loop that wait: writes for their replicas, reads for records. Written there, read by
-/// anybody.
+/// Counts one event loop's delayed produce and fetch requests, for Kafka's purgatory metrics. It is written on that
+/// loop, and may be read on any thread.
 public final class Waits {
     private static final String SERVER = "kafka.server";
     private static final Metric WAITING = Metric.gauge(SERVER, "DelayedOperationPurgatory", "NumDelayedOperations",
@@ -35,7 +35,7 @@ public final class Waits {
         writesEnded.one();
     }
 
-    /// Its time was up; it ends nevertheless.
+    /// Counts a produce request that has timed out. [#writeEnds] must still be called.
     public void writeExpires() {
         writesExpired.one();
     }
@@ -61,7 +61,8 @@ public final class Waits {
         to.count(READS_EXPIRED, copiesExpired.count(), "fetcherType", "follower");
     }
 
-    /// The end is read first, so that there are never fewer than none.
+    /// Reports how many requests wait. `ended` is read before `begun`, so that concurrent updates cannot make the
+    /// difference negative.
     private static void waiting(Readings to, String what, Counter begun, Counter ended) {
         long over = ended.count();
         long waiting = begun.count() - over;

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import moldau.state.cluster.Problem;
 import moldau.state.cluster.Vetting;
 
-/// The operator's rules for new topics and changed settings. Where it fails, the change is refused.
+/// The policy plug-ins for creating topics and altering configs. If a plug-in fails, the change is refused.
 public interface ChangePolicy {
     /// Whether it has rules for changes of this kind.
     boolean judges(Vetting.Change change);

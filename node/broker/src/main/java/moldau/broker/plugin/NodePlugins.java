@@ -15,16 +15,17 @@ import moldau.broker.quota.QuotaRules;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.sasl.Mechanism;
 
-/// The plug-ins of one node. A part is null where the settings name none: then Moldau's own way holds.
+/// The plug-ins of one node. A getter returns null if the settings name no such plug-in, and the built-in behavior
+/// applies.
 public interface NodePlugins extends AutoCloseable {
     NodePlugins NONE = new NodePlugins() {};
 
-    /// Who makes them.
+    /// Creates a node's plug-ins.
     interface Adapter {
-        /// Makes and configures all that the settings name. Blocks.
+        /// Creates and configures all plug-ins that the settings name. Blocks.
         ///
-        /// @param classes finds a class of the operator's folder by its name, or throws why it cannot
-        /// @throws moldau.broker.config.SettingsRefused if one cannot be had
+        /// @param classes loads a class from the plug-in directory by its name, or throws
+        /// @throws moldau.broker.config.SettingsRefused if a plug-in cannot be created
         NodePlugins open(NodeSettings node, Function<String, Class<?>> classes);
     }
 
@@ -32,9 +33,9 @@ public interface NodePlugins extends AutoCloseable {
         return null;
     }
 
-    /// Of one listener. Blocks.
+    /// Returns a listener's principal builder. Blocks.
     ///
-    /// @throws moldau.broker.config.SettingsRefused if it cannot be had
+    /// @throws moldau.broker.config.SettingsRefused if it cannot be created
     default PrincipalMaker principals(String listener) {
         return null;
     }
@@ -73,10 +74,10 @@ public interface NodePlugins extends AutoCloseable {
         return null;
     }
 
-    /// The node knows its cluster, and has no listener open yet. Blocks.
+    /// Starts the plug-ins, once the cluster id is known and before any listener opens. Blocks.
     ///
-    /// @param readings all that the node counts; blocks
-    /// @throws moldau.broker.config.SettingsRefused if one cannot begin
+    /// @param readings supplies all of the node's metrics, and blocks
+    /// @throws moldau.broker.config.SettingsRefused if a plug-in fails to start
     default void start(String clusterId, Supplier<Readings> readings) {}
 
     /// Completes when clients may be let in by a listener; exceptionally if they never may.
@@ -84,13 +85,13 @@ public interface NodePlugins extends AutoCloseable {
         return CompletableFuture.completedFuture(null);
     }
 
-    /// What the cluster knows from now on. On the controller's loop; does not block.
+    /// Passes new metadata to the plug-ins. It is called on the controller's loop, and does not block.
     default void image(ClusterImage image) {}
 
-    /// How they fare. On any thread but a loop.
+    /// Reports the plug-ins' metrics. It must not be called on an event loop.
     default void tell(Readings to) {}
 
-    /// Which of them are stuck, in words. On any thread.
+    /// Returns a message for each plug-in that is stuck. On any thread.
     default List<String> ailments() {
         return List.of();
     }

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import moldau.broker.connection.Request;
 import moldau.wire.message.Response;
 
-/// Decides who may do what, by rules that it keeps itself. Where it fails, the answer is no. On any loop.
+/// An authorizer plug-in, which keeps its own ACLs. If it fails, access is denied. On any loop.
 public interface PluginAuthorizer {
     /// Does not block, but the methods of the judge do: call them from [#offLoop].
     Judge judge(Request request);

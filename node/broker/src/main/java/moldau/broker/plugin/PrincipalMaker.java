@@ -5,22 +5,22 @@ import javax.net.ssl.SSLSession;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.connection.Principal;
 
-/// Says whose the connections of one listener are. On any thread.
+/// Builds the principals for one listener's connections. On any thread.
 public interface PrincipalMaker {
-    /// What is known of a connection.
+    /// A connection's authentication context.
     ///
-    /// @param tls null without it
-    /// @param mechanism of SASL; null without a log-in, as `user`
-    /// @param user who has logged in
-    /// @param negotiated what a [LoginHandler] has said about the login
+    /// @param tls null without TLS
+    /// @param mechanism null without SASL
+    /// @param user the user whom SASL has authenticated; null without SASL
+    /// @param negotiated the properties from a [LoginHandler]
     record Arrival(SecurityProtocol protocol, String host, SSLSession tls, String mechanism, Principal user,
             Map<String, Object> negotiated) {}
 
-    /// @return null if it cannot say: the client is turned away
+    /// @return null if no principal can be built, in which case the client is rejected
     Principal make(Arrival arrival);
 
-    /// One that another node has passed on.
+    /// Deserializes the principal of a request that another node has forwarded.
     ///
-    /// @throws moldau.base.fault.Malformed if it is none
+    /// @throws moldau.base.fault.Malformed if the bytes are no valid principal
     Principal read(byte[] bytes);
 }

@@ -4,13 +4,13 @@ import java.util.List;
 import moldau.broker.connection.Request;
 import moldau.state.cluster.BrokerImage;
 
-/// Says which replica a consumer had better read from (KIP-392). On any loop.
+/// Selects a consumer's preferred read replica (KIP-392). On any loop.
 public interface ReplicaChooser {
-    /// @param behindMs since it last had all that the leader has
+    /// @param behindMs the time since the replica was last caught up with the leader
     record Candidate(BrokerImage broker, long endOffset, long behindMs) {}
 
-    /// @param rack the consumer's; may be empty
-    /// @param candidates the leader, then those in sync that have what the consumer reads next
-    /// @return the id of one of them; the leader's where it fails
+    /// @param rack the consumer's rack, which may be empty
+    /// @param candidates the leader, followed by the in-sync replicas that have the fetch offset
+    /// @return a candidate's broker id, or the leader's if the plug-in fails
     int choose(Request fetch, String rack, String topic, int partition, List<Candidate> candidates);
 }

@@ -1,4 +1,3 @@
-/// What a node asks of code that its operator brings, in the broker's own words. Nothing here loads a class or knows
-/// Apache's interfaces: the module `node/plugins` does. No method here throws what a plug-in threw; each says what
-/// holds instead. Read [NodePlugins] first.
+/// The broker's own interfaces to plug-ins. The module `node/plugins` loads the classes and adapts Apache's interfaces.
+/// No method here passes on a plug-in's exception; each documents its fallback. Read [NodePlugins] first.
 package moldau.broker.plugin;

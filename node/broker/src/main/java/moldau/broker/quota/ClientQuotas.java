@@ -26,9 +26,9 @@ import moldau.state.cluster.Sorted;
 import moldau.wire.message.Api;
 import moldau.wire.message.CreateTopicsRequest;
 
-/// The quotas of one node, for all its loops. A connection opens a [Bill] here for each request and is muted for as
-/// long as that says; the controller asks for a [MutationBill]. While no quota is set there are no bills, and a
-/// request pays with the read of one field.
+/// The client quotas of one node, shared by its event loops. A connection opens a [Bill] for each request, which
+/// decides how long it is throttled. The controller uses a [MutationBill]. While no quota is set, no bills are created,
+/// and a request costs only the read of one field.
 public final class ClientQuotas implements Bill.Source {
     private static final Metric TOKENS = Metric.attribute(
             "kafka.server", "ControllerMutation", "tokens",
@@ -52,7 +52,7 @@ public final class ClientQuotas implements Bill.Source {
     /// Null while nobody has a quota.
     private volatile QuotaRules rules;
 
-    /// @param plugin says which quota holds for users and clients, in the place of the metadata; null without one
+    /// @param plugin a quota callback that replaces the user and client quotas in the metadata, or null
     public ClientQuotas(Clock clock, Settings settings, MemoryBudget memory, QuotaRules plugin) {
         this.bucketsMax = memory.quotaBucketsMax();
         this.clock = clock;
@@ -60,7 +60,7 @@ public final class ClientQuotas implements Bill.Source {
         this.rules = plugin;
         int windowSeconds = settings.get(BrokerSettings.QUOTA_WINDOW_SIZE_SECONDS);
         this.windowMs = Saturating.toInt(windowSeconds * 1_000L);
-        // Kafka measures over all samples but the one that has just begun: so much passes at once there, too.
+        // Kafka measures a rate over all samples but the newest, so it allows a burst of the same size.
         this.burstSeconds = (double) Math.max(1, settings.get(BrokerSettings.QUOTA_WINDOW_NUM) - 1) * windowSeconds;
         double mutationSeconds = (double) settings.get(QuorumSettings.CONTROLLER_QUOTA_WINDOW_NUM)
                 * settings.get(QuorumSettings.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS);
@@ -71,7 +71,7 @@ public final class ClientQuotas implements Bill.Source {
         this.exempt = new RecentSum(clock.nowNanos());
     }
 
-    /// What the cluster knows from now on. On the controller's loop.
+    /// Applies the quotas of new metadata. On the controller's loop.
     public void image(ClusterImage image) {
         if (image.quotas() == known) return;
         known = image.quotas();
@@ -85,7 +85,8 @@ public final class ClientQuotas implements Bill.Source {
     @Override
     public Bill open(Request request, int bytes) {
         if (rules == null) return null;
-        // What else comes by a controller's listener keeps the cluster alive, or is settled by the broker it came to.
+        // Other requests on a controller listener are the cluster's own, or are charged by the broker that forwarded
+        // them.
         if (request.listener().controller() && !isMutation(request.api())) return null;
         return new RequestBill(this, request, bytes, isExempt(request));
     }
@@ -94,7 +95,8 @@ public final class ClientQuotas implements Bill.Source {
         return api == Api.CREATE_TOPICS || api == Api.DELETE_TOPICS || api == Api.CREATE_PARTITIONS;
     }
 
-    /// Log-ins, and what nodes ask of each other. A follower's fetch is known only when it has been read.
+    /// Authentication and inter-broker requests are exempt. Follower fetches are recognized later, once their body is
+    /// parsed.
     private static boolean isExempt(Request request) {
         return switch (request.api()) {
             case SASL_HANDSHAKE, SASL_AUTHENTICATE, WRITE_TXN_MARKERS, INITIALIZE_SHARE_GROUP_STATE,
@@ -105,11 +107,11 @@ public final class ClientQuotas implements Bill.Source {
         };
     }
 
-    /// What a question to the controller costs. This node pays nothing for the topics that it needs. Another node
-    /// cannot be told from a client at the controller's listener, so there the cluster's internal topics are free,
-    /// whoever creates them, and all else is paid for.
+    /// Returns the bill for a request's controller mutations. This node's own requests are free. On the controller
+    /// listener, another node cannot be told from a client, so there only the creation of internal topics is free, for
+    /// anyone.
     ///
-    /// @param version in which it was asked
+    /// @param version the request's version
     public MutationBill mutations(Asker asker, moldau.wire.message.Request question, int version) {
         boolean isFree = asker == Asker.SELF || asker.isDirect() && createsInternalTopics(question);
         QuotaBucket bucket = isMutation(question.api()) && !isFree
@@ -150,7 +152,7 @@ public final class ClientQuotas implements Bill.Source {
         return stored;
     }
 
-    /// @param connections so many more are muted by this kind; or fewer
+    /// @param connections the change in the number of connections that this kind of quota throttles
     void muted(QuotaKind kind, int connections) {
         muted.addAndGet(kind.ordinal(), connections);
     }
@@ -180,7 +182,7 @@ public final class ClientQuotas implements Bill.Source {
         }
     }
 
-    /// As Kafka's MBeans have them: without the empty ones, and a user's name as in a URL unless it is so already.
+    /// Formats tags as in Kafka's MBeans: empty ones are dropped, and a user name is URL-encoded unless it already is.
     private static String[] shown(List<String> tags) {
         var shown = new ArrayList<String>();
         for (int i = 0; i < tags.size(); i += 2) {

@@ -9,8 +9,8 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.RecentSum;
 
-/// How fast each address may open connections: the quota `connection_creation_rate` (KIP-612). Those that are turned
-/// away cost nothing, so an address that comes too often still gets its rate. On the loop that accepts.
+/// Enforces the per-address quota `connection_creation_rate` (KIP-612). Rejected connections are not charged, so an
+/// address that connects too often still gets its rate. It is used on the event loop that accepts connections.
 public final class HostRates {
     private static final Metric HELD = Metric.attribute(
             "kafka.server", "socket-server-metrics", "ip-connection-accept-throttle-time",
@@ -23,7 +23,7 @@ public final class HostRates {
     private final QuotaBuckets buckets;
     private final Map<String, RecentSum> heldMs = new TreeMap<>();
 
-    /// @param byAddress gives for rates by address or name those by address
+    /// @param byAddress resolves the host names in a map of rates to addresses
     public HostRates(ClientQuotas quotas, UnaryOperator<Map<String, Integer>> byAddress) {
         this.quotas = quotas;
         this.clock = quotas.clock();
@@ -31,9 +31,9 @@ public final class HostRates {
         this.buckets = new QuotaBuckets(quotas.burstSeconds(), quotas.bucketsMax(), clock.nowNanos());
     }
 
-    /// Somebody has come from an address.
+    /// Charges a new connection to its address.
     ///
-    /// @return 0 if they may stay; else how long to leave them unserved before they are closed
+    /// @return 0 if it is within the quota, otherwise how long to hold it unserved before closing it
     public long refusalNanos(String listener, String address) {
         StoredQuotas stored = quotas.stored();
         Integer own = byAddress.apply(stored.byHost()).get(address);

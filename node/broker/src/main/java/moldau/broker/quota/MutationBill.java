@@ -5,8 +5,9 @@ import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
 
-/// What one question to the controller costs in partitions made and deleted (KIP-599). A topic passes as long as there
-/// is no debt, whatever its size. Clients that are too old to understand a refusal get none, and wait instead.
+/// Charges the partitions that one request creates or deletes to the controller mutation quota (KIP-599). A topic of
+/// any size passes unless the quota is already exceeded. Clients that are too old for THROTTLING_QUOTA_EXCEEDED are
+/// only throttled.
 public final class MutationBill {
     private final QuotaBucket bucket;
     private final Clock clock;
@@ -24,7 +25,7 @@ public final class MutationBill {
         };
     }
 
-    /// Pays for one topic's partitions, or says why not.
+    /// Charges one topic's partitions, or returns the error if the quota is exceeded.
     public Problem pay(int partitions) {
         if (bucket == null) return Problem.NONE;
         long now = clock.nowNanos();
@@ -38,9 +39,7 @@ public final class MutationBill {
         return Problem.NONE;
     }
 
-    /// The question is answered.
-    ///
-    /// @return how long the asker has to wait
+    /// Returns the response's throttle time in milliseconds, and records it for the metrics.
     public int settle() {
         if (bucket == null) return 0;
         long now = clock.nowNanos();

@@ -4,11 +4,10 @@ import moldau.base.Allowance;
 import moldau.base.Saturating;
 import moldau.base.metrics.RecentSum;
 
-/// What those who share one quota have left of it. It is an [Allowance] that loops share, with the figures
-/// that metrics show.
+/// The token bucket of the clients that share one quota. It makes an [Allowance] thread-safe, and keeps its metrics.
 public final class QuotaBucket {
-    /// Clients that write once and go never wait, so their debt could grow for ever. Those who share their quota must
-    /// still be served within the default of `delivery.timeout.ms`.
+    /// The cap on accumulated debt. Clients that write once and disconnect are never throttled, so the debt could grow
+    /// without limit. Others that share the quota must still be served within the default `delivery.timeout.ms`.
     private static final int EARLIER_DEBT_SECONDS_MAX = 60;
 
     private final Allowance allowance;
@@ -16,9 +15,9 @@ public final class QuotaBucket {
     private final RecentSum throttledMs;
     private long usedNanos;
 
-    /// A full one.
+    /// Creates a full bucket.
     ///
-    /// @param burstSeconds so many seconds' worth may be saved up
+    /// @param burstSeconds its capacity, in seconds of the rate
     public QuotaBucket(double perSecond, double burstSeconds, long nowNanos) {
         this.allowance = Allowance.full(perSecond, burstSeconds, nowNanos);
         this.usedNanos = nowNanos;
@@ -26,7 +25,7 @@ public final class QuotaBucket {
         this.throttledMs = new RecentSum(nowNanos);
     }
 
-    /// Its quota from now on. A debt is paid at the new rate; savings are cut to the new burst.
+    /// Changes the rate. A debt is repaid at the new rate, and saved tokens are capped at the new capacity.
     public synchronized QuotaBucket limit(double rate, long nowNanos) {
         allowance.limit(rate, nowNanos);
         return this;
@@ -47,13 +46,14 @@ public final class QuotaBucket {
         return allowance.take(amount, nowNanos);
     }
 
-    /// As [#take], but a debt does not grow beyond one burst: for what cannot be held up for as long as it takes.
+    /// As [#take], but caps the debt at one burst. This is for request time, whose throttling is capped too.
     synchronized void takeForgivingly(double amount, long nowNanos) {
         take(amount, nowNanos);
         allowance.forgive(0);
     }
 
-    /// As [#take], for the bytes of a request or a response. These count in full, but not all of an earlier debt does.
+    /// As [#take], for the bytes of a request or a response. Earlier debt is capped first, and these bytes count in
+    /// full.
     synchronized double takeBytes(double amount, long nowNanos) {
         allowance.left(nowNanos);
         allowance.forgive(EARLIER_DEBT_SECONDS_MAX);
@@ -76,12 +76,12 @@ public final class QuotaBucket {
         return Saturating.toInt(Math.round(allowance.debtSeconds(nowNanos) * 1_000));
     }
 
-    /// Somebody was told to wait so long, which may be 0.
+    /// Records a throttle time, which may be 0.
     synchronized void throttled(int ms, long nowNanos) {
         throttledMs.add(ms, nowNanos);
     }
 
-    /// Whether a new one would do as well, and it was not used for a while.
+    /// Whether the bucket can be dropped, because it is full and has been idle for `idleNanos`.
     synchronized boolean isSpare(long idleNanos, long nowNanos) {
         return left(nowNanos) >= burst() && nowNanos - usedNanos >= idleNanos;
     }

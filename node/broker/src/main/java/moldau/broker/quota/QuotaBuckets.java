@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
-/// The buckets of one kind of quota, by their tags. Clients choose their own names, so there is a limit to how many
-/// and how long. Shared by loops.
+/// The buckets of one kind of quota, by their tags. Clients choose their own ids, so the number of buckets and the
+/// length of tags are limited. Thread-safe.
 final class QuotaBuckets {
     private static final List<String> OVERFLOW = List.of("overflow", "true");
     private static final long SECOND = 1_000_000_000L;
-    /// So long the metrics of who has fallen silent stay.
+    /// How long an idle client's bucket and metrics are kept.
     private static final long IDLE_NANOS = 3_600 * SECOND;
 
     private final Map<List<String>, QuotaBucket> all = new ConcurrentHashMap<>();
@@ -44,7 +44,7 @@ final class QuotaBuckets {
         all.values().removeIf(each -> each.isSpare(idleNanos, nowNanos));
     }
 
-    /// Those that were used within the last hour.
+    /// Drops the full buckets that have been idle for an hour, and visits the rest.
     void each(long nowNanos, BiConsumer<List<String>, QuotaBucket> to) {
         all.values().removeIf(each -> each.isSpare(IDLE_NANOS, nowNanos));
         all.forEach(to);

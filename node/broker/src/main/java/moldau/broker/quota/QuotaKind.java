@@ -8,7 +8,7 @@ public enum QuotaKind {
     PRODUCE("producer_byte_rate", "Produce", "byte-rate", "Bytes produced per second"),
     /// Bytes of the answers to Fetch and ShareFetch.
     FETCH("consumer_byte_rate", "Fetch", "byte-rate", "Bytes fetched per second"),
-    /// The time of loops, in hundredths of a second: so a rate is a percentage of one loop.
+    /// Event loop time in hundredths of a second, so that a rate is a percentage of one loop.
     REQUEST("request_percentage", "Request", "request-time", "Request time used, in percent of one event loop"),
     /// Partitions made and deleted.
     CONTROLLER_MUTATION("controller_mutation_rate", "ControllerMutation", "mutation-rate",

@@ -3,13 +3,13 @@ package moldau.broker.quota;
 import java.util.List;
 import moldau.broker.connection.Principal;
 
-/// Which quota holds for whom, and who shares it. Asked on all loops, for each request.
+/// Finds a client's quota, and the bucket that it is charged to. It is called for each request, on all event loops.
 public interface QuotaRules {
-    /// Names that begin with the same so many characters share a bucket.
+    /// Tags are truncated to this length, so names that differ only after it share a bucket.
     int TAG_CHARS_MAX = 512;
 
-    /// @param tags name the bucket, as its metrics show them: names and values by turns
-    /// @param perSecond in the unit of the kind
+    /// @param tags the bucket's metric tags, as alternating names and values
+    /// @param perSecond the limit, in the unit of the [QuotaKind]
     record Grant(List<String> tags, double perSecond) {}
 
     /// @return null without a limit

@@ -4,7 +4,8 @@ import moldau.broker.connection.Bill;
 import moldau.broker.connection.Request;
 import moldau.wire.message.Api;
 
-/// What one request costs in bytes and in time. Where both are used up the longer wait holds, not their sum.
+/// Charges one request to the byte rate and request time quotas. If both are exceeded, the longer throttle applies, not
+/// their sum.
 final class RequestBill implements Bill {
     private static final double NANOS_PER_PERCENT_SECOND = 10_000_000;
 
@@ -13,7 +14,7 @@ final class RequestBill implements Bill {
     private final boolean isExempt;
     private final boolean reads;
     private boolean isLookedUp;
-    /// Null without a limit, as the next.
+    /// Each of the two buckets is null if no such quota applies.
     private QuotaBucket bytes;
     private QuotaBucket time;
     private boolean isOverdrawn;
@@ -32,7 +33,8 @@ final class RequestBill implements Bill {
         isOverdrawn = bytes != null && bytes.takeBytes(requestBytes, now) < 0 || time != null && time.left(now) < 0;
     }
 
-    /// Not before it is needed: whether a fetch is a follower's is known only when it has been read.
+    /// Finds the buckets lazily, because a follower's fetch, which is exempt, is recognized only once its body is
+    /// parsed.
     private void lookUp() {
         if (isLookedUp) return;
         isLookedUp = true;
@@ -58,8 +60,9 @@ final class RequestBill implements Bill {
         return isOverdrawn;
     }
 
-    /// A reader in debt still gets one window's worth and waits behind the others, so that those who share a bucket
-    /// take turns. Who evades the wait by new connections gets nothing once the debt is a whole burst.
+    /// A consumer over its quota still gets one window's worth of bytes and is then throttled, so that clients that
+    /// share a bucket take turns. One that evades the throttle by reconnecting gets nothing once the debt exceeds a
+    /// whole burst.
     @Override
     public int readBytesMax() {
         lookUp();
@@ -82,7 +85,8 @@ final class RequestBill implements Bill {
         long now = quotas.clock().nowNanos();
         if (reads && bytes != null) bytes.takeBytes(answerBytes, now);
         int bytesMs = bytes == null ? 0 : bytes.debtMs(now);
-        // Heartbeats and commits pay with time, too: a longer wait would cost their clients their groups.
+        // Heartbeats and commits count as request time too, so a longer throttle could get a member removed from its
+        // group.
         int timeMs = time == null ? 0 : Math.min(time.debtMs(now), quotas.windowMs());
         int ms = Math.max(saidMs, Math.max(bytesMs, timeMs));
         if (bytes != null) bytes.throttled(ms == bytesMs ? ms : 0, now);

@@ -8,8 +8,8 @@ import moldau.broker.connection.Principal;
 import moldau.state.cluster.QuotaEntity;
 import moldau.state.cluster.Sorted;
 
-/// The quotas of the metadata, sorted for looking up (KIP-55). For each kind the first of these that is set holds, and
-/// names the bucket:
+/// The quotas in the metadata, indexed for lookup (KIP-55). For each kind of quota, the first of these entities that
+/// has one applies, and determines the bucket:
 ///
 /// ```text
 ///   user          + client, default client, alone      a bucket for each user and client; alone: for each user
@@ -24,7 +24,8 @@ final class StoredQuotas implements QuotaRules {
     private static final String IP = "ip";
     private static final String CONNECTION_RATE = "connection_creation_rate";
 
-    /// Of one user, the default one or none: the rates by client, null being the default, and that of the user alone.
+    /// The rates of one user, of the default user, or without a user. In `byClient`, null is the default client.
+    /// `alone` is the rate without a client id.
     private static final class OfUser {
         final Map<String, Double> byClient = new HashMap<>();
         Double alone;
@@ -94,12 +95,12 @@ final class StoredQuotas implements QuotaRules {
         return rates.alone == null ? null : new Grant(List.of(USER, user), rates.alone);
     }
 
-    /// New connections in a second, by address or name.
+    /// Returns the connection rate quotas, by address or host name.
     Map<String, Integer> byHost() {
         return byHost;
     }
 
-    /// The same of each other host; null without a limit.
+    /// Returns the default connection rate quota, or null if there is none.
     Integer ofOtherHosts() {
         return ofOtherHosts;
     }

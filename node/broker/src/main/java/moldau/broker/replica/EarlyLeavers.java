@@ -8,8 +8,8 @@ import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Uuid;
 
-/// Knows the replicas that are outside the ISR only because of a suspicion. Replication throttles spare them, as they
-/// would if the replicas had stayed. On the shard's loop, of leaders and followers alike.
+/// Tracks the replicas that fast failover has removed from the ISR early. Replication throttles exempt them as if they
+/// were still in sync. On the shard's loop, of leaders and followers alike.
 ///
 /// The metadata does not say why a replica has left. So every one counts until Kafka's rules would have removed it too:
 /// when its broker has restarted, or when it has not caught up for `replica.lag.time.max.ms`.

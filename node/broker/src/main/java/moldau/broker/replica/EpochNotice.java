@@ -26,7 +26,7 @@ final class EpochNotice implements Link.Reply {
 
     private final Fetchers all;
     private final int leader;
-    /// The lanes close when their last partition has left, so the notice has a connection of its own.
+    /// The fetcher's connections close when their last partition has left, so the notice has a connection of its own.
     private final Peers peers;
     private long answeredMs = NEVER;
     private int underWay;
@@ -45,7 +45,7 @@ final class EpochNotice implements Link.Reply {
         answeredMs = NEVER;
     }
 
-    /// @param before what has followed this leader until now, of which some may follow it still
+    /// @param before the partitions that have followed this leader until now, of which some may still do so
     void send(List<Followed> before, Endpoint at, long nowMs) {
         boolean isFenced = all.shard().image().broker(leader) instanceof BrokerImage it
                 && it.fenced() && it.hasFastFailover();

@@ -24,7 +24,7 @@ final class FreshCopy {
 
     private final Partition partition;
     private final Following following;
-    /// Null if the log has none, or the probe is over.
+    /// Why the follower's log needs a fresh copy; null if it does not, or the probe is over.
     private String defect;
     /// The leader's count of purges when this log was last known to have missed none; -1 before.
     private int leaderPurges = -1;
@@ -66,7 +66,7 @@ final class FreshCopy {
         return discard(0, why);
     }
 
-    /// The leader has sent what follows this log.
+    /// Checks a regular fetch response for tombstones or markers that this follower has missed.
     Verdict fetched(FetchResponse.Partition row, int self) {
         FetchResponse.LogState leader = row.logState();
         Purges own = partition.log().purges();

@@ -3,18 +3,20 @@ package moldau.broker.replica;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What keeps something from being copied. While leaders change there is always something for a
-/// moment: it is told once it lasts, and then now and again.
+/// Logs why replication is failing. Brief failures are normal during leader changes, so it logs only one that lasts,
+/// and repeats that periodically.
 final class Hindrance {
     private static final Logger LOG = LoggerFactory.getLogger(Hindrance.class);
     private static final long PATIENCE_MS = 10_000;
     private static final long AGAIN_MS = 300_000;
 
-    /// -1 while there is none.
+    /// When the failure began, or -1 while there is none.
     private long sinceMs = -1;
     private long toldMs = -1;
 
-    /// @param what is not copied, as in "`t-0 of epoch 3` is not copied from broker 2"
+    /// Notes a failed attempt.
+    ///
+    /// @param what names the partition or partitions in the log line
     void met(Object what, int leader, String why, long nowMs) {
         if (sinceMs < 0) sinceMs = nowMs;
         boolean isNews = toldMs < 0 ? nowMs - sinceMs >= PATIENCE_MS : nowMs - toldMs >= AGAIN_MS;

@@ -20,7 +20,8 @@ import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 ///
 /// A handover rejects writes for a moment. So a topic that takes writes with `acks=0` is never handed over.
 final class LeaderHandovers {
-    /// A broker that wakes from a pause is still accused for a moment, and should keep its partitions.
+    /// How long the controller must keep asking. A broker that wakes from a pause is still suspected briefly, and
+    /// should keep its partitions.
     private static final long ASKED_MS = 1_000;
     /// Followers that are further behind would keep producers waiting for too long.
     private static final long LAG_MS_MAX = 3_000;
@@ -55,7 +56,7 @@ final class LeaderHandovers {
         List.copyOf(attempts.keySet()).forEach(this::callOff);
     }
 
-    /// @param wanted by the controller, of all event loops
+    /// @param wanted the partitions that the controller wants handed over, including those of other event loops
     void look(Set<Wanted> wanted, long nowMs) {
         for (Wanted each : wanted) {
             if (shard.held(each.topicId(), each.partitionIndex()) instanceof Partition it && it.isLeader()) {
@@ -63,7 +64,7 @@ final class LeaderHandovers {
             }
         }
         if (attempts.isEmpty()) return;
-        // What this turn has accepted must count towards the end of the log.
+        // Buffered appends are written first, so that the log end offset includes them.
         shard.writeGathered();
         for (Partition each : List.copyOf(attempts.keySet())) {
             Attempt attempt = attempts.get(each);

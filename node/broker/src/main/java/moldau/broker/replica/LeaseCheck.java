@@ -15,7 +15,8 @@ import moldau.replication.isr.SlowBrokers;
 /// follower has yet. In doubt, a write with `acks=1` waits until it is committed or the doubt is over. On the shard's
 /// loop.
 final class LeaseCheck {
-    /// About as long as the others need to depose a silent leader.
+    /// How long the followers may be silent. It is about as long as the cluster needs to replace an unresponsive
+    /// leader.
     static final long DESERTED_MS = 1_500;
 
     /// No silence is long enough: the followers must have said that they have another leader.
@@ -54,7 +55,8 @@ final class LeaseCheck {
         return leading.hasInSyncFollower(each -> nowMs < slow.receivesUntilMs(each)) ? UNTIL_TOLD : lease.sessionMs();
     }
 
-    /// Where suspicion cannot replace a leader, it goes on through any silence, as in Apache Kafka.
+    /// Whether fast failover could replace this leader. If not, it accepts writes however long its followers are
+    /// silent, as in Apache Kafka.
     private boolean canBeReplacedEarly(Leading leading) {
         return lease.isWatched() && leading.canSpareLeader();
     }
@@ -81,7 +83,8 @@ final class LeaseCheck {
         }
     }
 
-    /// Answers the waiting writes whose doubt is over, one way or the other.
+    /// Acknowledges the waiting writes where the leadership is certain again, and fails them where this leader is cut
+    /// off.
     void look() {
         for (Partition each : List.copyOf(inDoubt)) {
             if (!each.isLeader()) {

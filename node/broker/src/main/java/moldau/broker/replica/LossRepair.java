@@ -28,7 +28,8 @@ public final class LossRepair implements Component {
     private static final int FILLS_MAX = 4;
     /// Replicas that all have gaps would otherwise pass the leadership around without end.
     private static final long RESIGN_AGAIN_MS = 15 * 60_000;
-    /// So often it may resign in that time, because it is elected again if the others crash before it has copied.
+    /// How often a replica may resign within that time. Once is not enough, because it is elected again if the others
+    /// crash before it has copied their log.
     private static final int RESIGNATIONS_MAX = 2;
 
     private final Fetchers all;

@@ -31,7 +31,7 @@ final class PinnedTopics {
     private Predicate<Uuid> storedByAnyBroker = _ -> false;
 
     private static final class Pin {
-        /// The pin counts when the metadata has this version.
+        /// The pin is in force once the metadata has this version of the broker's pins.
         long version;
         long untilMs;
         long unacknowledgedUntilMs = Long.MIN_VALUE;
@@ -44,7 +44,7 @@ final class PinnedTopics {
     }
 
     void pin(Partition partition, WriteKind kind) {
-        // Suspicion never replaces the leader of so few replicas.
+        // Fast failover never replaces the leader of a partition with so few replicas.
         if (partition.leading().replicas().replicas().length <= Replicas.LEFT_BY_SUSPICION_MIN) return;
         Pin pin = pins.get(partition.topicId());
         if (pin == null) {

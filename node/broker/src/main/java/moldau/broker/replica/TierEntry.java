@@ -14,9 +14,10 @@ import moldau.wire.message.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// How a follower begins whose leader has the next offset in the tier only (KIP-405, KIP-1023): it asks where the
-/// leader's disk begins, and in which epoch the offset before was written; the remote segment with that offset tells
-/// the epochs and producers, and the follower's log begins anew behind it. Any failure begins all again.
+/// Starts the log of a follower whose next offset the leader has only in remote storage (KIP-405, KIP-1023). It asks
+/// the leader for its local log start offset, and for the epoch of the offset before that. The remote segment with that
+/// offset supplies the leader epochs and the producer state, and the follower's log starts after it. Any failure
+/// restarts the procedure.
 final class TierEntry {
     private static final Logger LOG = LoggerFactory.getLogger(TierEntry.class);
     private static final long EARLIEST_LOCAL = -4;

@@ -9,12 +9,12 @@ import moldau.broker.partition.WriteKind;
 import moldau.replication.isr.CopySurvey;
 import moldau.replication.isr.Leading;
 
-/// Looks five times a second at the writes that wait for replicas on one shard, and does nothing while none waits. It
-/// tells [SlowNodes] whom they wait for, has suspects leave the ISR, and ends the wait where this leader is cut off.
-/// On the shard's loop.
+/// Checks five times a second the writes that wait for replicas on one shard, and does nothing while none waits. It
+/// tells [SlowNodes] which replicas they wait for, proposes removing slow ones from the ISR, and fails the writes if
+/// this leader is cut off. On the shard's loop.
 final class WaitingWrites {
     private static final long LOOK_MS = 200;
-    /// A look that is later than this shows that the loop itself has stood still.
+    /// A timer that fires later than this shows that the event loop itself was paused.
     private static final long PAUSE_MS_MIN = 300;
 
     private final Shard shard;

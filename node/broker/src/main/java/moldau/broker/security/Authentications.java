@@ -38,7 +38,7 @@ public final class Authentications {
     private final SuperUserNames superUsers;
     private final NodePlugins plugins;
 
-    /// @throws SettingsRefused if a listener is to ask for a log-in and cannot
+    /// @throws SettingsRefused if a listener's authentication settings cannot be used
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
         this.plugins = plugins;
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
@@ -48,7 +48,7 @@ public final class Authentications {
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
 
-    /// @throws SettingsRefused if it is to ask for a log-in and cannot
+    /// @throws SettingsRefused if the listener's authentication settings cannot be used
     void add(World world, Listener listener, Settings all) {
         byName.put(listener.name(), authentication(world, listener, all));
     }
@@ -58,10 +58,10 @@ public final class Authentications {
         mechanisms.remove(listener);
     }
 
-    /// What stands behind a listener.
+    /// The authentication of a listener that uses TLS, SASL or a principal builder.
     ///
-    /// @param mechanisms empty where nobody has to log in
-    /// @param maker has the last word on who a client is; null without such a plug-in
+    /// @param mechanisms empty without SASL
+    /// @param maker the principal builder plug-in, which has the final say on the principal; null without one
     private record Guarded(
             String listener, SecurityProtocol protocol, CertificateNames names,
             Map<String, ListenerMechanisms.Offer> mechanisms,
@@ -69,7 +69,7 @@ public final class Authentications {
             implements ListenerAuthentication {
         @Override
         public Principal recognized(Connection it) {
-            // Where SASL follows, that is the login.
+            // A client certificate is audited as a login only if no SASL authentication follows.
             boolean logsIn = mechanisms.isEmpty() && !it.certifiedName().isEmpty();
             try {
                 Principal principal = named(it);
@@ -115,7 +115,8 @@ public final class Authentications {
             return new SaslLogin(client, mechanisms, terms, (mechanism, proof) -> made(client, mechanism, proof));
         }
 
-        /// The plug-in renames the user. The groups of a token stay, and so does the rule for its name.
+        /// Lets the plug-in build the principal. A token's groups are kept, and the check against super users' names
+        /// still applies.
         private Principal made(ClientConnection client, String mechanism, Exchange.Said.Proved proof) {
             Principal user = proof.principal();
             Principal made = maker.make(new PrincipalMaker.Arrival(
@@ -158,12 +159,12 @@ public final class Authentications {
         return lifetimesMs;
     }
 
-    /// Whether there is something to [#look] at.
+    /// Whether any listener has token issuers whose keys [#look] must refresh.
     boolean wantsLooking() {
         return mechanisms.values().stream().anyMatch(each -> each.issuers().isPresent());
     }
 
-    /// Fetches what may have changed elsewhere. Blocks; one call at a time.
+    /// Refreshes the token issuers' keys that are due. It blocks, and must not be called concurrently.
     void look() {
         for (ListenerMechanisms each : mechanisms.values()) each.issuers().ifPresent(TokenIssuers::look);
     }
@@ -189,7 +190,7 @@ public final class Authentications {
         return mechanisms.get(listener) instanceof ListenerMechanisms its ? its.tokens() : null;
     }
 
-    /// What the cluster knows of its users from now on. On any thread.
+    /// Applies new metadata, which holds the SCRAM credentials and delegation tokens. On any thread.
     public void image(ClusterImage image) {
         users.image(image);
     }

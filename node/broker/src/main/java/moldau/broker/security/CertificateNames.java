@@ -26,7 +26,7 @@ final class CertificateNames {
     /// @param pattern null for DEFAULT
     private record Rule(Pattern pattern, String name, String letters) {}
 
-    /// @throws IllegalArgumentException if the text is no such rules
+    /// @throws IllegalArgumentException if the rules cannot be parsed
     CertificateNames(String text) {
         Matcher matcher = RULE.matcher(text);
         int at = 0;
@@ -48,7 +48,7 @@ final class CertificateNames {
                 + " RULE:pattern/name/, RULE:pattern/name/L, RULE:pattern/name/U or DEFAULT");
     }
 
-    /// @return null if no rule is for it
+    /// @return null if no rule matches the subject
     String of(String subject) {
         for (Rule each : rules) {
             if (each.pattern == null) return subject;
@@ -60,7 +60,7 @@ final class CertificateNames {
         return null;
     }
 
-    /// @param letters L for lower case, U for upper case, empty for what it has
+    /// @param letters L for lower case, U for upper case, or empty to keep the case
     static String inLetters(String name, String letters) {
         return switch (letters) {
             case "L" -> name.toLowerCase(Locale.ENGLISH);

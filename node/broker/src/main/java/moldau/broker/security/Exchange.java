@@ -14,11 +14,11 @@ import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.ScramText;
 
-/// What the end that lets people in says to each message of a mechanism.
+/// The server side of one SASL exchange.
 interface Exchange {
-    /// May block.
+    /// Evaluates the client's next message. May block.
     ///
-    /// @throws Malformed if the message is none of the mechanism
+    /// @throws Malformed if the message is not valid for the mechanism
     Said next(byte[] message);
 
     /// As [#next], on an event loop. It is not called where a plug-in checks credentials.
@@ -33,20 +33,21 @@ interface Exchange {
         return "";
     }
 
-    /// Why the client will be refused whatever it says next; empty if that is open.
+    /// Returns why the authentication will fail whatever the client sends next, or an empty string if it has not
+    /// failed.
     default String trouble() {
         return "";
     }
 
-    /// What follows from a message.
+    /// The result of evaluating a client's message.
     sealed interface Said {
-        /// The client has more to say.
+        /// A challenge that the client must answer.
         record Challenge(byte[] bytes) implements Said {}
 
-        /// The client is who it says it is.
+        /// The authentication has succeeded.
         ///
-        /// @param lifetimeMs of the proof; 0 for ever
-        /// @param negotiated what a plug-in has said about the login, for a principal builder
+        /// @param lifetimeMs how long the credentials stay valid, or 0 for no limit
+        /// @param negotiated a plug-in's properties of the login, for a principal builder
         record Proved(byte[] bytes, Principal principal, long lifetimeMs, Map<String, Object> negotiated)
                 implements Said {
             Proved(byte[] bytes, Principal principal) {
@@ -54,7 +55,9 @@ interface Exchange {
             }
         }
 
-        /// @param why in Apache Kafka's words, which say nothing of what was wrong
+        /// The authentication has failed.
+        ///
+        /// @param why the error message for the client
         record Refused(String why) implements Said {}
 
         /// The proof cannot be checked now. The connection is closed without a response, because clients retry after
@@ -96,7 +99,8 @@ interface Exchange {
         }
     }
 
-    /// OAUTHBEARER (RFC 7628). A bad token is told of in JSON first, and refused when the client has read that.
+    /// OAUTHBEARER (RFC 7628). An invalid token first gets an error challenge in JSON, and the client's reply is then
+    /// refused.
     final class ByToken implements Exchange {
         private static final String BAD = "{\"status\":\"invalid_token\"}";
 
@@ -161,7 +165,7 @@ interface Exchange {
             this.names = names;
         }
 
-        /// The JDK reads the keytab for each ticket.
+        /// Never runs on an event loop, because the JDK reads the keytab file for each ticket.
         @Override
         public Said nextAtOnce(byte[] message) {
             return null;
@@ -181,22 +185,22 @@ interface Exchange {
         }
     }
 
-    /// Where SCRAM finds what it keeps of a user.
+    /// The source of SCRAM credentials.
     interface Users {
-        /// @return made up for nobody, so that one cannot tell who there is
+        /// @return a fake credential for an unknown user, so that clients cannot find out which users exist
         Scram of(ScramMechanism mechanism, String user);
 
-        /// Nobody can guess it.
+        /// Returns an unpredictable nonce.
         String nonce();
 
-        /// What belongs to a delegation token (KIP-48); null if it is of no use.
+        /// Returns a delegation token's credential (KIP-48), or null if the token cannot be used.
         ByTheirToken ofToken(ScramMechanism mechanism, String id);
     }
 
-    /// A token that is good.
+    /// A valid delegation token.
     ///
-    /// @param scram as for a user whose password is the token's HMAC
-    /// @param owner for whom its bearer acts
+    /// @param scram a credential whose password is the token's HMAC
+    /// @param owner the user whom the token authenticates
     record ByTheirToken(Scram scram, String owner, long lifetimeMs) {}
 
     /// SCRAM (RFC 5802). The password never comes here.
@@ -205,10 +209,10 @@ interface Exchange {
         private final Users users;
         private String user = "";
         private Scram known;
-        /// Null for who logs in by a password.
+        /// Null unless the client authenticates with a delegation token.
         private ByTheirToken token;
         private String nonce;
-        /// What the client said of channels, and both ends of everything else.
+        /// The client's GS2 header, and (in `before`) the first two messages, which the proof covers.
         private String header;
         private String before;
 
@@ -258,7 +262,8 @@ interface Exchange {
             Map<String, String> parts = ScramText.read(text);
             int proofAt = text.lastIndexOf(",p=");
             if (proofAt < 0) throw new Malformed("the SCRAM message does not end with a proof");
-            // Older releases of librdkafka say their own part twice; the proof is of all of it anyway.
+            // Older releases of librdkafka repeat the client's nonce, so only the end is compared. The proof covers all
+            // of it.
             boolean isOurs = ScramText.part(parts, "r").endsWith(nonce)
                     && ScramText.part(parts, "c").equals(ScramText.base64(ScramText.utf8(header)));
             String all = before + "," + text.substring(0, proofAt);

@@ -10,7 +10,7 @@ import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.plugin.NodePlugins;
 
-/// What stands between this node and everybody else: how bytes travel, and who may log in.
+/// The encryption and authentication of a node's connections.
 public final class Guards {
     private static final long LOOK_NANOS = 10_000_000_000L;
 
@@ -31,22 +31,23 @@ public final class Guards {
         this.containment = containment;
     }
 
-    /// As the settings ask for. Blocks: keys and certificates are read.
+    /// Sets up the security of all listeners. It blocks, because it reads keys and certificates.
     ///
-    /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
+    /// @throws moldau.broker.config.SettingsRefused if the settings cannot be used
     public static Guards of(World world, NodeSettings node, NodePlugins plugins, Containment containment) {
         return new Guards(world, node, plugins, containment);
     }
 
-    /// Looks from now on whether keys were exchanged. On the controller's loop.
+    /// Starts checking periodically for changed TLS keys and token issuers' keys. On the controller's loop.
     ///
-    /// @param now the node's settings as they are
+    /// @param now supplies the node's current settings
     public void watch(Supplier<Settings> now) {
         this.now = now;
         watchMore();
     }
 
-    /// The same for listeners that were added since. On the controller's loop.
+    /// Schedules the next check if any listener needs it, for example one that was just added. On the controller's
+    /// loop.
     public void watchMore() {
         if (isWatching || !networks.wantsLooking() && !authentications.wantsLooking()) return;
         isWatching = true;
@@ -65,21 +66,21 @@ public final class Guards {
         });
     }
 
-    /// One more listener, as these settings of the node have it. Blocks: its keys are read.
+    /// Sets up the security of an added listener. It blocks, because it reads the keys.
     ///
-    /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
+    /// @throws moldau.broker.config.SettingsRefused if the settings cannot be used
     public void add(Listener listener, Settings all) {
         authentications.add(world, listener, all);
         networks.add(all, listener);
     }
 
-    /// A listener that is no more.
+    /// Forgets a listener that was removed.
     public void remove(String listener) {
         networks.remove(listener);
         authentications.remove(listener);
     }
 
-    /// The node's. It is made before the node, because the listeners are.
+    /// Returns the node's [Containment]. It is kept here because the listeners need it before the node exists.
     public Containment containment() {
         return containment;
     }

@@ -32,7 +32,7 @@ final class IssuerKeys {
 
     private final Clock clock;
     private final Pages pages;
-    /// Empty if the provider is asked for it.
+    /// The URL of the JWKS, or empty if it is found by OpenID Connect discovery.
     private final String url;
     private final String provider;
     private final long refreshMs;
@@ -87,7 +87,8 @@ final class IssuerKeys {
         return !known.isEmpty() && !known.hasKeyOf(token) && clock.nowMs() >= pausedUntilMs;
     }
 
-    /// Blocks. Whoever comes during a fetch waits for it, and then causes no other.
+    /// Fetches the keys if the token names an unknown one. Concurrent callers block until that fetch ends, and start no
+    /// other.
     synchronized void fetchFor(JWSObject token) {
         if (shouldFetchFor(token)) fetchEarly();
     }

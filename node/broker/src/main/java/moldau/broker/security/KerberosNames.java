@@ -26,14 +26,14 @@ final class KerberosNames {
     private final List<Rule> rules = new ArrayList<>();
 
     /// @param parts 0 for DEFAULT
-    /// @param whole null if it is for all
+    /// @param whole the pattern that the formatted name must match, or null for any
     /// @param from null if nothing is replaced
     private record Rule(int parts, String format, Pattern whole, Pattern from, String to, boolean all, String letters) {
         static final Rule DEFAULT = new Rule(0, "", null, null, "", false, "");
     }
 
-    /// @param realm of this node; empty for none
-    /// @throws IllegalArgumentException if a text is no such rule
+    /// @param realm this node's realm, or empty
+    /// @throws IllegalArgumentException if a rule cannot be parsed
     KerberosNames(String realm, List<String> texts) {
         this.realm = realm;
         for (String each : texts) rules.add(rule(each.strip()));
@@ -66,7 +66,7 @@ final class KerberosNames {
                 + "': expected DEFAULT, or one such as RULE:[1:$1@$0](.*@EXAMPLE.ORG)s/@.*//");
     }
 
-    /// @return null if no rule is for it, or the first that is makes no simple name
+    /// @return null if no rule matches, or if the first match gives a name that is empty or contains `/` or `@`
     String of(String principal) {
         Matcher matcher = PRINCIPAL.matcher(principal);
         if (!matcher.matches()) return null;

@@ -16,8 +16,8 @@ import moldau.base.tls.TlsIdentity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The keys of one listener, exchanged while it runs: connections that are open stay, new ones see the new
-/// certificate. What cannot be read is told, and the keys before it stay in use.
+/// One listener's TLS keys, which are reloaded at runtime. Open connections stay, and new ones get the new certificate.
+/// If the new keys are unusable, that is logged and the previous ones stay in use.
 final class ListenerKeys implements TlsEngines {
     private static final Logger LOG = LoggerFactory.getLogger(ListenerKeys.class);
 
@@ -28,17 +28,17 @@ final class ListenerKeys implements TlsEngines {
     private final Function<String, byte[]> files;
     private volatile TlsIdentity identity;
     private volatile Settings inUse;
-    /// What the identity was made of.
+    /// The settings and file contents from which the current keys were loaded.
     private SortedMap<String, String> texts;
     private Map<String, byte[]> bytes;
-    /// What was told last, and is not told again.
+    /// The last error that was logged, so that it is not repeated.
     private String trouble = "";
     private long toldDays = Long.MAX_VALUE;
 
-    /// Blocks.
+    /// Loads the keys, which blocks.
     ///
     /// @param files gives the bytes of a file
-    /// @throws IllegalArgumentException if they are none
+    /// @throws IllegalArgumentException if the keys cannot be used
     ListenerKeys(String listener, Settings settings, Function<String, byte[]> files,
             TlsIdentity.ClientCertificate asked) {
         this.listener = listener;
@@ -56,7 +56,7 @@ final class ListenerKeys implements TlsEngines {
         bytes = seen;
     }
 
-    /// Says once a day that the certificate ends soon. One call at a time.
+    /// Logs once a day that the certificate expires soon, or has expired. It must not be called concurrently.
     void warn(long wallMs) {
         long seconds = secondsLeft(wallMs);
         long days = Math.floorDiv(seconds, DAY_SECONDS);
@@ -72,7 +72,8 @@ final class ListenerKeys implements TlsEngines {
         }
     }
 
-    /// Until the certificate ends, negative after that; the most there is without one.
+    /// Returns the seconds until the certificate expires: negative afterwards, and `Long.MAX_VALUE` without a
+    /// certificate.
     long secondsLeft(long wallMs) {
         return identity.ends().map(it -> it.getEpochSecond() - wallMs / 1_000).orElse(Long.MAX_VALUE);
     }
@@ -83,7 +84,7 @@ final class ListenerKeys implements TlsEngines {
         return texts;
     }
 
-    /// Takes other keys into use, if the settings or the files changed. Blocks; one call at a time.
+    /// Reloads the keys if the settings or the files have changed. It blocks, and must not be called concurrently.
     void look(Settings settings, long wallMs) {
         try {
             if (texts(settings).equals(texts) && areFilesSame()) return;

@@ -59,7 +59,8 @@ final class ListenerMechanisms {
         for (String each : enabled) {
             var jaas = ListenerJaas.read(node.world::file, own, listener, each);
             if (each.equals(Credentials.GSSAPI) && enabled.size() > 1 && jaas.entry() == null) {
-                // The default of the setting has it, and lists are copied: others can log in all the same.
+                // GSSAPI is the setting's default, and often stays in copied lists. The other mechanisms must still
+                // work.
                 LOG.warn("GSSAPI authentication is disabled on listener {}: {}", listener, jaas.missing());
             } else if (ScramMechanism.of(each) != null
                     || List.of(PLAIN, Credentials.OAUTHBEARER, Credentials.GSSAPI).contains(each)) {

@@ -28,8 +28,8 @@ import moldau.wire.sasl.Mechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The network as each listener has it, in plain text or under TLS, and as this node reaches other brokers
-/// and controllers: by the keys and the trust of the listener that it comes in by there.
+/// The plaintext or TLS network of each listener, and the networks by which this node connects to brokers and
+/// controllers. An outgoing connection uses the keystore and truststore of the listener that it connects to.
 ///
 /// Keys are read at the start, and again when they have changed.
 public final class ListenerNetworks {
@@ -63,7 +63,7 @@ public final class ListenerNetworks {
                 settings.get(AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL));
     }
 
-    /// Of brokers among themselves; null for a node that is none.
+    /// Returns the inter-broker listener's protocol, or null if this node has no such listener.
     private static SecurityProtocol protocol(NodeSettings node) {
         for (Listener each : node.listeners()) {
             if (each.name().equals(node.interBrokerListener())) return each.protocol();
@@ -71,7 +71,7 @@ public final class ListenerNetworks {
         return null;
     }
 
-    /// The network by which this node comes to others' listener of that name.
+    /// Returns the network for connecting to this listener on other nodes, with a SASL login if the protocol needs one.
     private Network loggedIn(String listener, SecurityProtocol protocol, String mechanism) {
         Network network = byName.getOrDefault(listener, world.network());
         if (protocol != SecurityProtocol.SASL_PLAINTEXT && protocol != SecurityProtocol.SASL_SSL) return network;
@@ -90,7 +90,7 @@ public final class ListenerNetworks {
                 : world.network());
     }
 
-    /// One more, as these settings of the node have it. Blocks.
+    /// Sets up the network of an added listener. Blocks.
     ///
     /// @throws SettingsRefused if its keys cannot be used
     void add(Settings all, Listener listener) {
@@ -134,14 +134,14 @@ public final class ListenerNetworks {
                 new Failures(listener, containment, world.audit()));
     }
 
-    /// Whether there is something to [#look] at.
+    /// Whether any listener has TLS keys that [#look] must check.
     boolean wantsLooking() {
         return !keys.isEmpty();
     }
 
-    /// Takes other keys into use where there are. Blocks; one call at a time.
+    /// Reloads the keys that have changed. It blocks, and must not be called concurrently.
     ///
-    /// @param now the node's settings as they are
+    /// @param now the node's current settings
     void look(Settings now) {
         keys.forEach((listener, each) -> {
             look(listener, each, now);
@@ -154,7 +154,7 @@ public final class ListenerNetworks {
         return keys.get(listener) instanceof ListenerKeys its ? its.inUse() : null;
     }
 
-    /// When certificates of this node end, in seconds from now, by their listener. On any thread.
+    /// Returns the seconds until each listener's certificate expires. On any thread.
     public Map<String, Long> secondsLeft() {
         var left = new TreeMap<String, Long>();
         long now = world.clock().wallMs();
@@ -169,7 +169,7 @@ public final class ListenerNetworks {
         try {
             own = ListenerSettings.of(effective, listener);
         } catch (SettingsRefused wrong) {
-            return; // Said to who set it.
+            return; // The previous keys stay in use.
         }
         keys.look(own, world.clock().wallMs());
     }
@@ -200,12 +200,12 @@ public final class ListenerNetworks {
         return ownLogins.get(listener);
     }
 
-    /// By which other brokers are reached.
+    /// Returns the network for connections to other brokers.
     public Network toBrokers() {
         return toBrokers;
     }
 
-    /// By which controllers are reached.
+    /// Returns the network for connections to controllers.
     public Network toControllers() {
         return toControllers;
     }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class LoginThreads {
     private static final Logger LOG = LoggerFactory.getLogger(LoginThreads.class);
     private static final long WAIT_MS_MAX = 20_000;
-    /// What waiting logins may hold. Their clients have not proved who they are.
+    /// The memory limit for queued logins, whose clients are not authenticated yet.
     private static final long WAITING_BYTES_MAX = 16 << 20;
     private static final int LOGIN_BYTES = 1 << 10;
 
@@ -46,7 +46,7 @@ final class LoginThreads {
         var outcome = new AtomicReference<Said>(
                 new Said.Undecided("the credentials were not checked within " + WAIT_MS_MAX + " ms"));
         Work.Done end = client.done(failure -> {
-            // Strangers must not bring a node down by what the JDK stumbles over.
+            // An unexpected exception only fails the login, so that unauthenticated clients cannot bring a node down.
             if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
             if (isOver.getAndSet(true) || client.isClosed()) return;
             then.accept(failure == null ? outcome.get() : new Said.Refused("Authentication failed"));

@@ -47,7 +47,7 @@ public final class OutgoingLogins {
         this.work = world.workApart("outgoing-login", () -> THREADS_MAX);
     }
 
-    /// For the listener of that name on other nodes.
+    /// Returns the mechanism with which this node logs in to the given listener of other nodes.
     ///
     /// @throws IllegalArgumentException if the settings cannot be used
     Mechanism toNodes(Settings node, String listener, String mechanism) {

@@ -37,7 +37,7 @@ import moldau.wire.sasl.Credentials;
 ///        `── anything else, a mechanism that is not offered, a wrong proof: turned away
 /// ```
 ///
-/// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
+/// After version 0 of SaslHandshake, the client sends its SASL tokens without request headers.
 final class SaslLogin implements ListenerAuthentication.Login {
     private static final long CENTURY_MS = TimeUnit.DAYS.toMillis(36_500);
     private static final String NO_MECHANISM = "SASL";
@@ -51,18 +51,17 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private String mechanism = NO_MECHANISM;
     private Exchange exchange;
     private boolean isBare;
-    /// Whether another thread has the exchange.
+    /// Whether a login thread is checking the client's message.
     private boolean isChecking;
     /// Who began the latest attempt; null once its outcome is in the audit log.
     private Actor attempt;
 
-    /// @param delayMs how long who fails waits for it
-    /// @param lifetimesMs by mechanism, after which a log-in has to be repeated; 0 for never
+    /// @param delayMs how long the response to a failed authentication is delayed
+    /// @param lifetimesMs the session lifetime for each mechanism, or 0 for no limit
     record Terms(int delayMs, Map<String, Long> lifetimesMs, Audit audit) {}
 
-    /// @param mechanisms that are offered, by their names
-    /// @param naming says, given a mechanism and who has proved itself by it, whose the connection is, or throws
-    ///     [Malformed]
+    /// @param mechanisms the enabled mechanisms, by name
+    /// @param naming builds the connection's principal from the mechanism and its result, or throws [Malformed]
     SaslLogin(
             ClientConnection client, Map<String, ListenerMechanisms.Offer> mechanisms, Terms terms,
             BiFunction<String, Exchange.Said.Proved, Principal> naming) {

@@ -23,11 +23,11 @@ final class ScramUsers implements Exchange.Users {
     private final Clock clock;
     private final TokenRules tokens;
     private final Map<Scram.Key, Scram> ofTokens = new ConcurrentHashMap<>();
-    /// Makes the same salt for a user who is not there whenever it is asked for.
+    /// The key from which fake credentials are derived, so that an unknown user always gets the same salt.
     private final byte[] secret;
     private volatile ClusterImage image = ClusterImage.EMPTY;
 
-    /// @param tokens what delegation tokens are made by
+    /// @param tokens the settings for delegation tokens
     ScramUsers(Random random, Clock clock, TokenRules tokens) {
         this.random = random;
         this.clock = clock;
@@ -35,7 +35,7 @@ final class ScramUsers implements Exchange.Users {
         this.secret = ScramText.utf8(nonce());
     }
 
-    /// What is known from now on.
+    /// Applies new metadata.
     void image(ClusterImage image) {
         this.image = image;
     }
@@ -60,7 +60,7 @@ final class ScramUsers implements Exchange.Users {
         return new Scram(salt, key, key, ScramMechanism.ITERATIONS_MIN);
     }
 
-    /// The arithmetic of a password is slow on purpose: it is done once for each token.
+    /// Caches each token's credential, because password hashing is slow by design.
     @Override
     public Exchange.ByTheirToken ofToken(ScramMechanism mechanism, String id) {
         DelegationToken token = tokens.areOff() ? null : image.tokens().get(id);

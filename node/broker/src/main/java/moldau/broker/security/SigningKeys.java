@@ -26,7 +26,7 @@ final class SigningKeys {
     private static final Logger LOG = LoggerFactory.getLogger(SigningKeys.class);
     private static final int KEYS_MAX = 100;
     private static final int RSA_BITS_MIN = 2_048;
-    /// Signatures are checked on event loops.
+    /// The key size is limited, because signatures are checked on event loops.
     private static final int RSA_BITS_MAX = 8_192;
 
     /// @param id null if the JWKS gives none
@@ -79,7 +79,7 @@ final class SigningKeys {
         return keys.stream().anyMatch(each -> isNamed(each, token) && verifies(each.verifier, token));
     }
 
-    /// A token need not name the only key that there is.
+    /// Whether the token's key id selects this key. A token may omit the id if there is only one key.
     private boolean isNamed(Key key, JWSObject token) {
         String id = token.getHeader().getKeyID();
         return Objects.equals(id, key.id) || id == null && keys.size() == 1;

@@ -15,7 +15,7 @@ import moldau.wire.sasl.Urls;
 
 /// The issuers whose tokens one listener accepts. Each has its own keys, so none can sign in another's name.
 final class TokenIssuers {
-    /// Empty for any.
+    /// The expected issuer, or empty to accept any.
     private final String expected;
     private final Map<String, IssuerKeys> byName = new LinkedHashMap<>();
 

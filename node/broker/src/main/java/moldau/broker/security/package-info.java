@@ -1,2 +1,2 @@
-/// Who is spoken to, and how it is known: [ListenerNetworks] encrypts what is to be encrypted.
+/// Encryption and authentication. [ListenerNetworks] sets up TLS, and [Authentications] identifies clients.
 package moldau.broker.security;

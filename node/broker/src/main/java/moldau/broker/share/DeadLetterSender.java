@@ -51,10 +51,10 @@ import moldau.wire.message.ProduceResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Puts records that a share group has given up into its dead-letter topic (KIP-1191). On one loop.
+/// Writes the records that a share group has given up to its dead-letter topic (KIP-1191). On one loop.
 ///
-/// What can pass is waited for however long it takes, and the group's start waits with it. Only if the topic is not
-/// one for dead letters, or refuses them for good, the records end without; the log says so.
+/// Transient errors are retried without limit, and the group's start offset waits meanwhile. Records are discarded
+/// without a dead letter only if the topic is not set up for them or rejects them permanently, and that is logged.
 public final class DeadLetterSender implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterSender.class);
     private static final String HEADER = "__dlq.errors.";
@@ -72,7 +72,7 @@ public final class DeadLetterSender implements Component {
     private final Seldom troubles;
     private boolean isStopped;
 
-    /// @param sent gets the last offset that is done with
+    /// @param sent gets the last offset whose dead letter was written or discarded
     private record Parcel(
             Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, Guard guard,
             LongConsumer sent) {
@@ -91,11 +91,11 @@ public final class DeadLetterSender implements Component {
         this.troubles = new Seldom(shard.clock());
     }
 
-    /// Tries once to send the letters of the first of `dead`, as many as fit into one batch. Trying again is up to the
-    /// caller, who knows whether the letters are still wanted, and where.
+    /// Tries once to send dead letters for the first records of `dead`, as many as fit into one batch. The caller
+    /// retries, because it knows whether the letters are still wanted, and where.
     ///
-    /// @param sent gets the last offset that is done with, later; after a pause the one before `dead`, if none is;
-    ///     perhaps nothing if we lead `source` no more
+    /// @param sent later gets the last finished offset or, after a backoff, the offset before `dead` if none was
+    ///     finished. It may not be called if this broker no longer leads `source`.
     void send(Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, Guard guard,
             LongConsumer sent) {
         var parcel = new Parcel(source, group, terms, dead, guard, sent);
@@ -164,7 +164,7 @@ public final class DeadLetterSender implements Component {
         int bytes = letters.batch.remaining();
         int leaderEpoch = parcel.source.leaderEpoch();
         Consumer<Short> outcome = error -> shard.loop().insist(parcel.guard.task(() -> {
-            // A batch above its own limit holds one letter without a copy, which cannot become smaller.
+            // A batch larger than bytesMax holds a single letter without key and value, so it cannot shrink.
             boolean canShrink = isTooLarge(error) && bytes <= bytesMax;
             if (error == Errors.NONE) parcel.sent.accept(letters.last);
             else if (canShrink && isLed(parcel, leaderEpoch)) produce(parcel, topic, bytes / 2);
@@ -274,9 +274,9 @@ public final class DeadLetterSender implements Component {
         return BatchBuilder.sizeMaxOf(original.key(), original.value(), all) <= room ? all : added;
     }
 
-    /// Finds the dead records that lie in one batch of the log; deleted ones stay without.
+    /// Reads the originals of the dead records from one batch of the log. Deleted records have none.
     ///
-    /// @return the last offset that was looked for; -1 while the batch is on its way from the tier
+    /// @return the last offset that was covered, or -1 while the batch is being read from remote storage
     private static long read(Parcel parcel, int bytesMax, Map<Long, moldau.wire.batch.Record> into) {
         Log log = parcel.source.log();
         StateBatch dead = parcel.dead;

@@ -5,13 +5,13 @@ import java.util.List;
 import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
 
-/// What a fetch has got of one partition.
+/// The result of a share fetch for one partition.
 ///
-/// @param records the batches of the log that hold them, with other records perhaps
+/// @param records the batches that contain the acquired records, and possibly others
 /// @param count how many offsets were acquired
 /// @param error why nothing could be read
 /// @param effort how much work it was, counted in bytes that were read
-/// @param isCutShort it passed over so much that others had to have their turn: there may be more
+/// @param isCutShort whether the read skipped so much that it yielded the event loop, so that there may be more
 /// @param isAlone the fetch takes nothing else; see [moldau.state.share.Acquisition#isAlone]
 record Delivery(
         List<StateBatch> acquired, long count, ByteBuffer records, short error, long effort, boolean isCutShort,

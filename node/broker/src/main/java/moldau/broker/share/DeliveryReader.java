@@ -16,14 +16,14 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
 
-/// Shows an acquisition the batches of a log, and keeps those of which it takes records. The log is read in pieces
-/// that grow, so that a member who wants ten records does not cost a megabyte.
+/// Offers a log's batches to an [Acquisition], and keeps those from which it acquires records. The reads grow in size,
+/// so that a member that wants ten records does not cost a megabyte.
 ///
-/// Aborted batches are passed over here: nobody has to acknowledge them, and none becomes a dead letter.
+/// Aborted batches are skipped here, so they need no acknowledgement and never become dead letters.
 final class DeliveryReader {
     private static final int PIECE_BYTES_MIN = 16 << 10;
     private static final int PIECE_BYTES_MAX = 1 << 20;
-    /// Of one partition in one turn of the loop.
+    /// The most that is read of one partition in one iteration of the event loop.
     private static final int READ_BYTES_MAX = 4 << 20;
     /// Looking at one record is about as much work as reading so many bytes.
     private static final int RECORD_EFFORT = 64;
@@ -37,9 +37,9 @@ final class DeliveryReader {
     private int keptBytes;
     /// The offset behind the last batch that has been read.
     private long pieceEnd;
-    /// Of the piece that is being shown.
+    /// Where the batches that are being offered are stored.
     private RecordPlaces.Storage storage;
-    /// Of the log, without what was found in memory.
+    /// The bytes that were read from the log, not counting cache hits.
     private long logBytes;
 
     DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits,
@@ -79,7 +79,7 @@ final class DeliveryReader {
                 pieceBytes = next > pieceEnd ? PIECE_BYTES_MIN : Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
             }
         } catch (Malformed _) {
-            // The log may be mended, and what is in memory would stay corrupt.
+            // The log may be repaired, but cached copies would stay corrupt.
             excerpts.forget();
             error = partition.shard().scrubbing().suspect(partition, next);
         } catch (DiskFault fault) {
@@ -96,7 +96,9 @@ final class DeliveryReader {
         return logBytes;
     }
 
-    /// @return its [Delivery#effort]. A slow disk counts as a full turn of reading
+    /// Acquires the due records that are in the index of upcoming ones.
+    ///
+    /// @return the [Delivery#effort], which is the maximum if the disk was slow
     private long takeUpcoming(int bytesMax, boolean isFirst) {
         if (!traits.scheduling().readsRecords()) return 0;
         try (var loader = new UpcomingLoader(partition, traits)) {
@@ -105,13 +107,15 @@ final class DeliveryReader {
                 keptBytes += each.length;
             }
             logBytes += loader.logBytes();
-            // What is kept of the log may be as outdated as the place, and must not be indexed again.
+            // A record was not at its indexed position. The cached batches may be outdated too, and must not be indexed
+            // again.
             if (loader.hasMissed()) excerpts.forget();
             return loader.isOutOfTime() ? READ_BYTES_MAX : loader.logBytes();
         }
     }
 
-    /// When a record is finished, the next one of its key is searched for right behind it.
+    /// Caches the piece if the group orders by key, because the search for a key's next record starts right after this
+    /// one.
     private void keepForSearches(LogPiece piece, long from) {
         if (traits.scheduling().isOrderedByKey() && !partition.isRemote(from)) {
             excerpts.keepPiece(piece, from, committedOnly);
@@ -124,7 +128,8 @@ final class DeliveryReader {
         return Errors.KAFKA_STORAGE_ERROR;
     }
 
-    /// @return null if there is nothing, or the tier is being asked: the partition has news then
+    /// @return null if there is nothing, or if a remote read is pending, after which the partition's watchers are
+    ///     notified
     private LogPiece piece(long from, int bytesMax) {
         LogPiece piece = excerpts.pieceAt(from, committedOnly);
         if (piece != null) return piece;
@@ -151,7 +156,8 @@ final class DeliveryReader {
             } else if (batch.size() > bytesMax - keptBytes && !(isFirst && kept.isEmpty())) {
                 return false;
             } else if (!batch.isIntact()) {
-                // A member would reject it for good, while another replica may still mend it.
+                // A member would reject the records permanently, although they may still be repaired from another
+                // replica.
                 throw new Malformed("a corrupt batch at " + batch.baseOffset());
             } else {
                 keepIfTaken(batch, next, bytes);

@@ -116,7 +116,7 @@ final class Excerpts {
         }
     }
 
-    /// A record of more than `bytesMax` is not wanted, so it is not brought together.
+    /// Advances to the next record. One larger than `bytesMax` is skipped without being loaded into memory.
     private static boolean nextWithin(Records records, int bytesMax) {
         return records.nextSize() <= bytesMax ? records.next() : records.pass();
     }

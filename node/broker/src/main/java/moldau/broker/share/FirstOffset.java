@@ -37,7 +37,7 @@ final class FirstOffset {
         }
     }
 
-    /// @param searchedEnd no record below it is as late
+    /// @param searchedEnd all records below this offset are known to be older than the timestamp
     private static void byTime(
             Partition partition, long timestampMs, long searchedEnd, Guard guard, LongConsumer found) {
         long start = partition.log().startOffset();

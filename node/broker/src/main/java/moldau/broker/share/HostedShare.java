@@ -43,17 +43,18 @@ import org.slf4j.LoggerFactory;
 ///   read from the coordinator ──► no start yet: find it, write it ──► serve ──► end
 /// ```
 ///
-/// One write is under way at a time; what changes meanwhile goes with the next. It ends when leadership does, when
-/// a write fails, and when nobody needs it: the next fetch begins anew from what the coordinator has.
+/// One state write is in flight at a time, and later changes go with the next. The share partition is unloaded when the
+/// leadership ends, a write fails, or it is idle. The next fetch then loads it from the coordinator again.
 ///
-/// Nobody tells a leader that a group was deleted or put to other offsets: it learns that from a write that is refused.
+/// A leader is not notified when a group is deleted or its offsets are reset. It learns that from a rejected write.
 final class HostedShare implements Requester {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
             "The member holds no record of this partition: its locks have expired, or the leader has changed.");
 
     private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
-    /// For one that is not cheap to read again. A worker that comes by now and then may never stay for that long.
+    /// The idle timeout of a share partition that is expensive to reload. A worker that connects only occasionally
+    /// might never wait for the reload.
     private static final long COSTLY_IDLE_MS = 25 * 3_600_000;
     private static final int DEAD_LETTERS_AT_ONCE = 500;
     /// So many waiting records are read again without a noticeable pause.
@@ -69,12 +70,12 @@ final class HostedShare implements Requester {
     private final Watch watch;
     private final QueueMemory.Account memory;
     private final Excerpts excerpts;
-    /// Fetches that found nothing; each is woken once.
+    /// The fetches that wait for records. Each is woken once.
     private final Set<Task> sleepers = new LinkedHashSet<>();
     /// The sessions that skip this partition until its log grows, by member.
     private final Map<String, ShareRotation> quietIn = new LinkedHashMap<>();
     private List<Consumer<Objection>> unwritten = new ArrayList<>();
-    /// Members that get nothing until a write is confirmed: the next one, and the one that is under way.
+    /// The new members that get no records until a state write is confirmed: the next write, or the one in flight.
     private Set<String> newcomers = new HashSet<>();
     private Set<String> newcomersOfWrite = Set.of();
     /// Whether to write even if nothing has changed.
@@ -89,19 +90,19 @@ final class HostedShare implements Requester {
     /// As the group's setting was when the machine's index entries were made.
     private boolean entriesCommittedOnly;
     private Objection loadFailure;
-    /// The limit that the node has been told of; null for none.
+    /// The limit that was last reported to [QueueRoom]; null for none.
     private QueueLimit limit;
     private long usedMs;
     private long writtenMs;
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
 
-    /// @param forget is told when one has ended
+    /// @param forget is called when a share partition has been unloaded
     record Means(
             ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters, QueueRoom room,
             Seldom troubles, Consumer<SharePartitionKey> forget) {}
 
-    /// @param delays of the one that this replaces
+    /// @param delays the pending delays of the instance that this one replaces
     HostedShare(SharePartitionKey key, Partition partition, Means means, List<SharePartition.Delay> delays) {
         this.formerDelays = delays;
         this.key = key;
@@ -137,8 +138,8 @@ final class HostedShare implements Requester {
         });
     }
 
-    /// Where a group begins is written before anything is delivered: found again after a restart, `latest` would
-    /// pass over what was produced in between.
+    /// Persists the group's start offset before anything is delivered. Otherwise `latest` would be resolved again after
+    /// a restart, and skip the records produced in between.
     private void begin(long start) {
         if (isEnded) return;
         if (start < 0) {
@@ -164,7 +165,8 @@ final class HostedShare implements Requester {
         changed();
     }
 
-    /// Members cannot make sense of a coordinator that is missing: for them there is nothing yet.
+    /// Ends a failed load. Members cannot handle an unavailable share coordinator, so for that they get no records and
+    /// no error.
     private void cannotLoad(StateAnswer refusal) {
         if (!ShareStates.isUnavailable(refusal.error())) loadFailure = objection(refusal);
         end(Errors.NONE);
@@ -181,7 +183,7 @@ final class HostedShare implements Requester {
         return new Objection(error, refusal.why() != null ? refusal.why() : Errors.message(refusal.error()));
     }
 
-    /// Why it never served; null if it did, or may.
+    /// Returns the error for members if the load has failed, otherwise null.
     Objection loadFailure() {
         return loadFailure;
     }
@@ -190,19 +192,20 @@ final class HostedShare implements Requester {
         return machine != null;
     }
 
-    /// Whether nobody waits for it and nobody holds anything of it.
+    /// Whether no fetch waits, no write is in flight, and no member holds a record.
     boolean isIdle() {
         return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
     }
 
-    /// What is known of waiting records is lost with this, and later records are not delivered until those have been
-    /// read from the log again. In remote storage, each of them may cost a download.
+    /// Whether unloading is cheap. It loses the index of waiting records, which must be read again before later ones
+    /// are delivered. In remote storage, each of them may cost a download.
     boolean isCheapToReadAgain() {
         boolean downloads = terms().rules().scheduling().readsRecords() && partition.isRemote(machine.start());
         return machine.unfinishedCount() <= (downloads ? 0 : CHEAP_RECORDS);
     }
 
-    /// The member may be of a group that has begun anew, so it waits until the coordinator has taken a write of this.
+    /// Makes a new member wait until the coordinator has accepted a write, which proves that the group was not
+    /// recreated or reset.
     void admit(String member) {
         if (machine == null) return;
         newcomers.add(member);
@@ -348,7 +351,7 @@ final class HostedShare implements Requester {
         setTimer();
         report(machine.limit(terms().rules()));
         if (isWriting) return;
-        // Only what is known to be given up is sent as dead: all that is so now, once this write is confirmed.
+        // Dead letters are chosen now and sent after the write, so that their records are durably marked as given up.
         StateBatch dead = isSendingLetters ? null : machine.nextDeadLetters(DEAD_LETTERS_AT_ONCE);
         List<Consumer<Objection>> waiting = unwritten;
         unwritten = new ArrayList<>();
@@ -429,7 +432,7 @@ final class HostedShare implements Requester {
         forgetDeleted();
         if (!hasWork() && machine.isAtRest()) excerpts.forget();
         boolean isUnused = nowMs - usedMs >= IDLE_MS;
-        // Dead letters that wait would keep it for ever, though its group may be gone.
+        // Pending dead letters would keep this loaded forever, so a write checks whether the group still exists.
         isInDoubt |= isUnused && isSendingLetters;
         isInDoubt |= limit == QueueLimit.STATE_SIZE && nowMs - writtenMs >= ROOM_CHECK_MS;
         boolean isWorthKeeping = !isCheapToReadAgain() && nowMs - usedMs < COSTLY_IDLE_MS;

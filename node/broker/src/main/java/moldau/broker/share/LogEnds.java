@@ -13,8 +13,7 @@ import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.Response;
 
-/// How far the log of any partition is committed, as its leader says: a share group's lag is counted up to there.
-/// On one loop.
+/// Gets any partition's high watermark from its leader, to compute a share group's lag. On one loop.
 public final class LogEnds {
     private static final long LATEST = -1;
     private static final long UNKNOWN = -1;

@@ -4,5 +4,5 @@ import java.util.function.BooleanSupplier;
 import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartitionKey;
 
-/// A share partition as a [moldau.base.Witness] sees it, who compares it with what its coordinator has stored.
+/// Exposes a share partition to a [moldau.base.Witness], which compares it with what its coordinator has stored.
 public record ObservedShare(SharePartitionKey key, SharePartition live, BooleanSupplier isEnded) {}

@@ -46,7 +46,7 @@ final class QueueHold {
         this.guard = guard;
     }
 
-    /// Whether a group may have unfinished records before `end`. Without an answer, the log alone has to tell.
+    /// Whether a group may have unfinished records before `end`. That is assumed if the coordinator returned an error.
     static boolean mayNeed(StateAnswer progress, long end) {
         boolean hasSubscribed = progress.stateEpoch() > 0 || progress.progress().start() >= 0;
         return progress.isRefusal() || hasSubscribed && progress.progress().start() < end;

@@ -27,7 +27,7 @@ import moldau.wire.Errors;
 ///
 /// It goes by the share coordinator and the log, so it also works while no worker runs.
 public final class QueueLags implements Component {
-    /// A count reads the log for so long. The next one goes on from there.
+    /// The time limit for reading the log in one count. The next count continues from there.
     private static final long READING_MS = 1_000;
     private static final long UNUSED_MS = 300_000;
 
@@ -37,7 +37,7 @@ public final class QueueLags implements Component {
     private final QueueRoom room;
     private final GuardedJob job;
     private final Map<SharePartitionKey, Counter> counters = new LinkedHashMap<>();
-    /// They run one at a time, because each holds a piece of a log in memory.
+    /// The queued counts. They run one at a time, because each holds a piece of a log in memory.
     private final ArrayDeque<Task> turns = new ArrayDeque<>();
     private long sweptMs;
 

@@ -18,7 +18,7 @@ final class RecordPlaces {
     /// Where the bytes of a batch are.
     enum Storage {
         DISK,
-        /// They may move to remote storage before their records are due.
+        /// On disk, but the batch may move to remote storage before its records are due.
         DISK_FOR_NOW,
         /// In remote storage, or in a batch that is not the log's own.
         ELSEWHERE;
@@ -31,9 +31,9 @@ final class RecordPlaces {
 
     private RecordPlaces() {}
 
-    /// The place of the record that has the bytes from `from` to before `to` of a batch's unpacked records.
+    /// Returns the position of the record that occupies the bytes `[from, to)` of a batch's decompressed records.
     ///
-    /// @return null if only a copy will do
+    /// @return null if the record cannot be read again by itself, and must be copied instead
     static UpcomingRecord.Place of(Batch batch, long from, long to, Storage storage) {
         if (storage == Storage.ELSEWHERE || batch.isLegacy()) return null;
         int bytes = (int) (to - from);

@@ -4,12 +4,12 @@ import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.coordinator.ShareCoordinators;
 
-/// What one loop has for share groups; each part is used on that loop alone, but for the `sessions`, which are
-/// the broker's.
+/// One event loop's services for share groups. Each is used only on that loop, except `sessions`, which all loops
+/// share.
 public record ShareLoop(
         SharePartitions partitions, ShareCoordinators coordinators, ShareStates states, LogEnds ends,
         QueueLags lags, ShareSessions sessions) {
-    /// Runs `task` on `loop`: now if we are there.
+    /// Runs `task` on `loop`, immediately if that is the current loop.
     static void on(Loop loop, Task task) {
         if (loop.isCurrent()) task.run();
         else loop.insist(task);

@@ -34,7 +34,7 @@ public final class SharePartitions implements Component {
                 configs, states, deadLetters, room, new Seldom(shard.clock()), hosted::remove);
     }
 
-    /// How long members of `group` hold what they acquire.
+    /// Returns the group's record lock duration.
     public int lockMs(String group) {
         return means.configs().terms(group).rules().lockMs();
     }
@@ -50,8 +50,9 @@ public final class SharePartitions implements Component {
     }
 
     /// @param key of a partition that passed [#check]
-    /// @param isNew the member has not fetched from it so far: the group may have been deleted or put to other
-    ///     offsets since anybody did, so what is in memory is read anew, or confirmed if it is in use or large
+    /// @param isNew whether this is the member's first fetch from the partition. The group may have been deleted or
+    ///     reset since the state was loaded, so the state is reloaded, or confirmed by a write if it is in use or
+    ///     large.
     HostedShare open(SharePartitionKey key, String member, boolean isNew) {
         HostedShare known = hosted.get(key);
         List<SharePartition.Delay> delays = List.of();
@@ -93,7 +94,7 @@ public final class SharePartitions implements Component {
         }
     }
 
-    /// Gives others what a member holds.
+    /// Releases the records that a member has acquired.
     public void release(SharePartitionKey key, String member) {
         HostedShare share = hosted.get(key);
         if (share != null) share.run(() -> share.release(member));
@@ -103,7 +104,7 @@ public final class SharePartitions implements Component {
     public void applied(ClusterDelta delta) {
         if (hosted.isEmpty()) return;
         if (delta.after().feature(Features.SHARE) == 0) stop();
-        // Other settings may let members have more.
+        // Changed settings may make more records available to waiting fetches.
         for (HostedShare each : List.copyOf(hosted.values())) each.run(each::news);
     }
 

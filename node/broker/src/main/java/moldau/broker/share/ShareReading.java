@@ -20,11 +20,11 @@ import moldau.state.share.SharePartitionKey;
 import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
 
-/// One ShareFetch under way: takes what there is, and if that is nothing waits until there may be something or the
-/// time is up.
+/// One ShareFetch in progress. It acquires the available records or, if there are none, waits for some until its
+/// deadline.
 ///
-/// What is taken is locked and cannot be put back, so loops are visited one after the other, each with what those
-/// before it have left of the limits. During a round this belongs to the loop that is visited.
+/// Acquired records cannot be put back, so a round visits the partitions' event loops one after the other, each with
+/// the remainder of the fetch's limits. During a round, this object belongs to the loop that is visited.
 ///
 /// ```text
 ///   WAITING ──► READING ──► READING_WOKEN
@@ -33,12 +33,12 @@ import moldau.wire.Errors;
 ///   FINISHED
 /// ```
 public final class ShareReading {
-    /// Of one round, as [Delivery#effort] counts it. A fetch of many partitions full of waiting records would
-    /// otherwise hold a loop for seconds, and keep a piece of each log in memory.
+    /// The limit on one round's [Delivery#effort]. A fetch of many partitions full of waiting records would otherwise
+    /// block an event loop for seconds, and keep a piece of each log in memory.
     private static final long EFFORT_MAX = 8 << 20;
 
-    /// A busy queue fills a fetch from the first few partitions in line, so these are read in exactly that order. The
-    /// others are read loop by loop, which saves mail between the loops.
+    /// A busy queue fills a fetch from its first few partitions, so this many are read in exactly that order. The
+    /// others are grouped by event loop, which saves messages between the loops.
     private static final int FRONT_ROWS = 3;
     private static final long MEMORY_RETRY_MS = 50;
 
@@ -65,10 +65,10 @@ public final class ShareReading {
     private long effort;
     private boolean wantsMore;
     private boolean lacksMemory;
-    /// For the records that it has taken, until they are in a response.
+    /// The memory charged for the acquired records, until they are in a response.
     private long chargedBytes;
 
-    // Of the home loop alone.
+    // The fields from here on are used only on the requester's event loop.
     private Loop.Timer timer;
     /// Null unless a round is scheduled because there was no memory for a response.
     private Loop.Timer memoryRetry;
@@ -95,8 +95,8 @@ public final class ShareReading {
         ABANDONED
     }
 
-    /// @param demand of all partitions together
-    /// @param deadlineNanos it is answered at the latest then
+    /// @param demand the limits for all partitions together
+    /// @param deadlineNanos the latest time for the response
     public record Wish(Acquisition.Demand demand, int minBytes, int maxBytes, long deadlineNanos) {}
 
     /// One partition of the fetch, and what came of it.
@@ -133,14 +133,14 @@ public final class ShareReading {
             return objection;
         }
 
-        /// Whether there was a look at it; while it is loading there is none.
+        /// Whether the share partition was read, which is false while its state is loading.
         public boolean wasRead() {
             return wasRead;
         }
     }
 
-    /// The partitions that go to the back of the member's line: the one that was first in it, and those that were
-    /// served. One that got only what others had left of the fetch keeps its place, or it could fall behind for good.
+    /// Returns the partitions that move to the end of the session's fetch order: the first one, and those that were
+    /// served. One that only filled the remainder of the fetch keeps its place, or it could starve.
     public static List<SharePartitionKey> hadTheirTurns(List<Row> rows) {
         return rows.stream().filter(row -> row == rows.getFirst() || !row.acquired().isEmpty() && !row.gotTheRest)
                 .map(Row::key).toList();
@@ -148,9 +148,9 @@ public final class ShareReading {
 
     private record Visit(Loop loop, SharePartitions partitions, List<Row> rows) {}
 
-    /// @param mayRead is asked once for each partition before it is read, on the requester's loop
-    /// @param loops of the loop with that index
-    /// @param done runs on the requester's loop when the rows say what there is to say
+    /// @param mayRead is called once for each partition before it is read, on the requester's loop
+    /// @param loops returns the services of the event loop with that index
+    /// @param done gets the final rows, on the requester's loop
     public ShareReading(
             Wish wish, ShareSessions.Step step, Predicate<SharePartitionKey> mayRead, Requester requester,
             Shards shards, IntFunction<ShareLoop> loops, Consumer<List<Row>> done) {
@@ -298,7 +298,7 @@ public final class ShareReading {
         }));
     }
 
-    /// On any loop, and perhaps from within an append: so later.
+    /// Schedules another round. It is deferred, because this may be called on any loop, and during an append.
     private void woken() {
         home.insist(requester.task(this::news));
     }
@@ -320,7 +320,8 @@ public final class ShareReading {
         else if (state == State.WAITING) finish();
     }
 
-    /// Its records go into a response now, which is charged for them instead. Called after `done` has run.
+    /// Releases the charge for the records, because the response is charged for them instead. Called after `done` has
+    /// run.
     public void releaseMemory() {
         if (chargedBytes > 0) memory.release(chargedBytes);
         chargedBytes = 0;

@@ -30,7 +30,7 @@ public final class ShareSessions {
     public static final int OPENS = 0;
     public static final int CLOSES = -1;
 
-    /// More than a broker leads; a client must not grow a session for ever.
+    /// The limit of partitions in a session, so that a client cannot grow one forever. It is more than a broker leads.
     private static final int PARTITIONS_MAX = 100_000;
 
     /// What a partition takes of the heap, in its session and in a fetch that waits.
@@ -46,7 +46,7 @@ public final class ShareSessions {
     private static final class Session {
         final Object connection;
         final ShareRotation fetched = new ShareRotation();
-        /// Also those it has forgotten: it may still hold records of them.
+        /// All partitions that the session has ever had, because the member may still hold records of forgotten ones.
         final Set<SharePartitionKey> touched = new LinkedHashSet<>();
         int nextEpoch = 1;
 
@@ -55,11 +55,11 @@ public final class ShareSessions {
         }
     }
 
-    /// Where a request stands with its session.
+    /// The result of applying a request to its session.
     ///
-    /// @param fetched what it reads at once, in an order that gives each partition its turn to be first
-    /// @param added those of them that the session did not have
-    /// @param released where the member is to lose what it holds, since the session has ended
+    /// @param fetched the partitions to read, in an order that rotates
+    /// @param added those that are new to the session
+    /// @param released the partitions whose records the member must release, because the session has ended
     /// @param rotation all partitions of the session, also the quiet ones; null if the request is to read nothing
     public record Step(
             short error, List<SharePartitionKey> fetched, Set<SharePartitionKey> added,
@@ -125,8 +125,8 @@ public final class ShareSessions {
         return Errors.NONE;
     }
 
-    /// Sends partitions to the back of the member's line. Only a fetch that has read does so: a request that merely
-    /// acknowledges or renews uses up no partition's turn.
+    /// Moves partitions to the end of the session's fetch order. A request that only acknowledges or renews does not
+    /// call this.
     ///
     /// @param served see [ShareReading#hadTheirTurns]
     public synchronized void hadTurn(Member member, Collection<SharePartitionKey> served) {
@@ -144,9 +144,9 @@ public final class ShareSessions {
         return Step.of(Errors.NONE);
     }
 
-    /// Ends the member's session if it is still that of this connection.
+    /// Ends the member's session if it still belongs to this connection.
     ///
-    /// @return where the member is to lose what it holds
+    /// @return the partitions whose records the member must release
     public synchronized Set<SharePartitionKey> disconnected(Member member, Object connection) {
         Session session = sessions.get(member);
         return session == null || session.connection != connection ? Set.of() : end(member);

@@ -30,7 +30,7 @@ import moldau.wire.message.Response;
 import moldau.wire.message.WriteShareGroupStateRequest;
 import moldau.wire.message.WriteShareGroupStateResponse;
 
-/// Questions to share coordinators and their answers, as the five APIs between brokers carry them.
+/// Converts [StateQuestion] and [StateAnswer] to and from the messages of the five share state APIs.
 public final class ShareStateMessages {
     private ShareStateMessages() {}
 
@@ -85,9 +85,9 @@ public final class ShareStateMessages {
         }
     }
 
-    /// What another broker asks, in the order of the request.
+    /// Returns the operations in another broker's request, in order.
     ///
-    /// @throws Malformed if it names offsets or states that there cannot be
+    /// @throws Malformed if it contains invalid offsets or states
     public static List<StateQuestion> questions(Request request) {
         var all = new ArrayList<StateQuestion>();
         switch (request) {

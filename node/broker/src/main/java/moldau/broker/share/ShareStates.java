@@ -19,11 +19,11 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The way from one loop to the share coordinator of any share partition, in this broker or another. Answers come
-/// on that loop, and never from within the question.
+/// Sends requests from one event loop to any share coordinator, on this broker or another. The callbacks run on that
+/// loop, and never synchronously.
 public final class ShareStates implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(ShareStates.class);
-    /// Clients wait 30 seconds for what waits for this.
+    /// The time limit for retries. It is below the 30 seconds for which clients wait for a response.
     private static final long PATIENCE_MS = 20_000;
     private static final long PAUSE_MS_MIN = 20;
     private static final long PAUSE_MS_MAX = 1_000;
@@ -36,8 +36,8 @@ public final class ShareStates implements Component {
     private final Seldom troubles;
     private boolean isStopped;
 
-    /// @param coordinators of the loop with that index
-    /// @param createTopic asks for `__share_group_state` to be made
+    /// @param coordinators returns those of the event loop with that index
+    /// @param createTopic requests the creation of `__share_group_state`
     public ShareStates(
             Shard shard, Shards shards, IntFunction<ShareCoordinators> coordinators, Brokers brokers,
                     Task createTopic) {
@@ -49,7 +49,7 @@ public final class ShareStates implements Component {
         this.troubles = new Seldom(shard.clock());
     }
 
-    /// Asks until there is an answer that asking again would not change, or patience is over.
+    /// Sends a request, and retries it after retriable errors until the time limit.
     public void ask(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
         ask(question, requester, answer, shard.clock().nowMs() + PATIENCE_MS, PAUSE_MS_MIN);
     }
@@ -79,7 +79,7 @@ public final class ShareStates implements Component {
                                 + " share.coordinator.state.topic.replication.factor");
     }
 
-    /// Whether an error says that no coordinator could be had.
+    /// Whether an error means that the coordinator is unavailable, is loading, or has moved.
     public static boolean isUnavailable(short error) {
         return error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.COORDINATOR_NOT_AVAILABLE
                 || error == Errors.NOT_COORDINATOR;

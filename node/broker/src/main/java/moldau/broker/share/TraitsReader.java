@@ -23,7 +23,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     private static final int TIME_BYTES_MAX = 64;
     /// So many digits always fit into a long.
     private static final int DIGITS_MAX = 18;
-    /// Of FNV-1a.
+    /// The constants of the FNV-1a hash.
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
@@ -63,7 +63,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
                 return RecordPlaces.isWorthACopy(batch, records.size(), storage);
             }
 
-            /// Only a record whose header has been read is asked for, so it is unpacked as a whole.
+            /// This is called only for a record whose headers were read, so the record is fully decompressed.
             @Override
             public byte[] copy(long bytesMax) {
                 if (records.size() > bytesMax) return null;
@@ -135,7 +135,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
         if (value.remaining() > TIME_BYTES_MAX) return OptionalLong.empty();
         long digits = digits(value);
         if (digits >= 0) return OptionalLong.of(digits);
-        // Mappers of headers to JSON put quotes around a text.
+        // Frameworks that serialize headers as JSON put quotes around a string.
         String text = StandardCharsets.UTF_8.decode(value.duplicate()).toString().replace('"', ' ').strip();
         try {
             return OptionalLong.of(text.chars().allMatch(Character::isDigit) ? Long.parseLong(text)

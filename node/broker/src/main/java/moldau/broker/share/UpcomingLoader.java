@@ -15,7 +15,7 @@ import moldau.wire.batch.Records;
 /// Reads due records from their places in the log, for one fetch. It keeps the last batch open, because records with
 /// the same delay become due in the order of the log.
 final class UpcomingLoader implements UpcomingRecord.Loader, AutoCloseable {
-    /// Records that have left the page cache each cost a seek of the disk.
+    /// The time limit for one fetch's reads, because each record that has left the page cache costs a disk seek.
     private static final long TURN_MS = 20;
 
     private final Partition partition;

@@ -1,6 +1,6 @@
-/// Queues (share groups, KIP-932) where the records are: at the leaders of partitions.
+/// The partition leader's part of share groups (KIP-932).
 ///
-/// Read `HostedShare` first: it puts a `state.share.SharePartition` on a log, and has its changes written by the
-/// share coordinator (`ShareStates`). `ShareSessions` knows what each member fetches, `ShareReading` is one fetch
-/// under way. `QueueRetention` keeps delayed jobs from expiring. Nothing else here runs before a member asks.
+/// Read `HostedShare` first: it connects a `state.share.SharePartition` to a log, and persists its changes through the
+/// share coordinator (`ShareStates`). `ShareSessions` knows what each member fetches, and `ShareReading` is one fetch
+/// in progress. `QueueRetention` keeps delayed jobs from expiring. Nothing else here runs before a request arrives.
 package moldau.broker.share;

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 ///                                         and elects another leader   └──► after too many bugs: offline
 /// ```
 ///
-/// The log counts as one that a start has found, so its directory gets no mark of a clean stop until it is open again.
+/// The log is treated like one found at startup, so its directory gets no clean shutdown marker until it is open again.
 /// The old [Partition] stays in the shard until then, because the checkpoints must keep its offsets.
 final class DroppedReplicas implements Shard.Drops {
     private static final Logger LOG = LoggerFactory.getLogger(DroppedReplicas.class);
@@ -47,7 +47,7 @@ final class DroppedReplicas implements Shard.Drops {
     private final LogMoves moves;
     private final Component listener;
     private final BiConsumer<TopicPartition, Uuid> reopen;
-    /// Also those that serve again, for their count of failures.
+    /// The dropped replicas, including those that serve again, whose failures still count.
     private final Map<Key, Replica> replicas = new LinkedHashMap<>();
     private boolean isStopped;
 
@@ -124,7 +124,8 @@ final class DroppedReplicas implements Shard.Drops {
             return partition + " is between two log directories, and only a start can tell";
         }
         if (canResign() || partition.leading() == null) return null;
-        // It would lead on in the same epoch, without knowing of a follower that the controller counts as in sync.
+        // The reopened replica would keep leading in the same epoch, unaware of a follower that the controller counts
+        // as in sync.
         PartitionImage known = shard.image().partition(partition.topicId(), partition.name().partition());
         if (partition.leading().proposed() != null || known == null
                 || known.partitionEpoch() < partition.leading().replicas().partitionEpoch()) {

@@ -54,7 +54,7 @@ public final class KeptLogs {
     /// Logs that were given up, and whose files are being removed.
     private final Set<Entry> leaving = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Seen> newest = new AtomicReference<>(new Seen(ClusterImage.EMPTY, -1));
-    /// Found logs that are about to be opened. Null once no found log can be taken for a stray any more.
+    /// The logs found at startup that are about to be opened. It is null once the search for stray logs has finished.
     private Set<Key> opening = new TreeSet<>();
 
     private record Seen(ClusterImage image, long end) {}
@@ -103,7 +103,7 @@ public final class KeptLogs {
         return entries.subMap(new Key(topicId, index, 0), true, new Key(topicId, index + 1, 0), false);
     }
 
-    /// An event loop begins to carry out this image.
+    /// Notes the metadata that an event loop is about to apply, if it is the newest so far.
     void saw(ClusterImage image, long end) {
         newest.updateAndGet(before -> end >= before.end ? new Seen(image, end) : before);
     }
@@ -153,12 +153,12 @@ public final class KeptLogs {
         new Removal(disk, List.of(deleted), 0).run();
     }
 
-    /// All found logs have been judged.
+    /// Notes that the search for stray logs at startup has finished.
     synchronized void strangersDone() {
         opening = null;
     }
 
-    /// Blocks.
+    /// Whether the search for stray logs at startup has finished. It may block on this object's lock.
     public synchronized boolean hasJudgedFoundLogs() {
         return opening == null;
     }
@@ -197,7 +197,8 @@ public final class KeptLogs {
         return seen.end >= 0 && seen.image.topic(topicId) == null;
     }
 
-    /// Prepares the opening of a log: a kept topic's log makes way for it, and its own kept log comes back. Blocks.
+    /// Prepares the opening of a log. A deleted topic's log of the same name is moved aside, and an undeleted topic's
+    /// log is restored. Blocks.
     ///
     /// @return false if it has to be tried again in a moment
     synchronized boolean prepare(LogOpener.Wanted wanted, long nowMs) {
@@ -293,18 +294,19 @@ public final class KeptLogs {
         if (wasFlushed && of(topicId, name.partition()).values().stream().anyMatch(each -> each.wasLive)) return true;
         if (!dirs.isComplete()) return false;
         for (DataDirectory each : dirs.found()) {
-            // In this order, because an event loop may be renaming the first to the second.
+            // The live name is checked first, because an event loop may be renaming the log from that to its deleted
+            // name.
             if (each.holds(name, topicId) || each.disk().exists(new KeptLog(topicId, name).directory())) return false;
         }
         return true;
     }
 
-    /// The topics to give up so that every log directory has `freePercent` of its space free. Blocks.
+    /// Returns the deleted topics to purge so that every log directory has `freePercent` of its space free. Blocks.
     ///
-    /// Removing a large log takes a while, so the space of topics that are given up already counts as free. Otherwise
-    /// each look in the meantime would give up one more topic.
+    /// Removing a large log takes a while, so the space of purged topics already counts as free. Otherwise each check
+    /// in the meantime would purge one more topic.
     ///
-    /// @param kept in the order in which they are given up
+    /// @param kept in the order in which they are purged
     public List<KeptTopic> inTheWay(List<KeptTopic> kept, int freePercent) {
         var chosen = new LinkedHashSet<KeptTopic>();
         for (DataDirectory directory : dirs.found()) {

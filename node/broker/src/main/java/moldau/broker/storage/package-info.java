@@ -1,8 +1,9 @@
-/// Where the logs of this broker lie, and how they come and go.
+/// Places this broker's logs in its log directories, and opens, moves and closes them.
 ///
-/// [DataDirectories] are the broker's `log.dirs`; [ReplicaPlaces] chooses among them. [AssignedPartitions] makes a
-/// shard hold what the metadata assigns to it: [LogOpener] opens and makes logs, [LogCloser] closes them at a stop.
+/// [DataDirectories] are the broker's `log.dirs`, and [ReplicaPlaces] chooses among them. [AssignedPartitions] gives a
+/// shard the replicas that the metadata assigns to it: [LogOpener] opens and creates logs, and [LogCloser] closes them
+/// at shutdown.
 ///
-/// [LogMoves] brings replicas to other directories: [MoveCopier] fills a copy of the log, [MoveHandover] gives it
-/// the log's place; a [LogMove] is one of them.
+/// [LogMoves] moves replicas between directories. For each [LogMove], [MoveCopier] fills a future log, and
+/// [MoveHandover] swaps it in.
 package moldau.broker.storage;

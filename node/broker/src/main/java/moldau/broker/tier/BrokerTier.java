@@ -19,13 +19,13 @@ import moldau.log.tier.TierReader;
 import moldau.log.tier.TieredId;
 import moldau.wire.Uuid;
 
-/// What all loops of a broker share of the remote tier: the store, the threads that wait for it, and the limits. The
-/// threads are no others' and each kind has its own, so a slow store holds up no sync, and readers no copy.
+/// The parts of remote storage that all event loops of a broker share: the object store, its thread pools, and the
+/// limits. Each kind of work has its own pool, so a slow store delays no flush, and reads delay no upload.
 public final class BrokerTier {
     private static final int RUN_BYTES_MIN = 256 << 10;
     private static final int RUN_BYTES_MAX = 4 << 20;
 
-    /// So many runs fit into their share of the cache, unless they would be too small or too large then.
+    /// Downloads are sized so that this many fit into their half of the cache, within the two limits above.
     private static final int RUNS_IN_CACHE = 8;
 
     final int nodeId;
@@ -52,8 +52,8 @@ public final class BrokerTier {
     private final ObjectStore store;
     private volatile Settings settings;
 
-    /// @return null if the node's settings name no tier
-    /// @throws moldau.broker.config.SettingsRefused if they name one that cannot be had
+    /// @return null if no remote storage is configured
+    /// @throws moldau.broker.config.SettingsRefused if the configured storage cannot be used
     public static BrokerTier open(World world, NodeSettings node) {
         if (TierStoreSettings.place(node.settings()) == TierStoreSettings.Place.NOWHERE) return null;
         Settings store = TierStoreSettings.store(node.settings());
@@ -109,7 +109,7 @@ public final class BrokerTier {
                 store.get(TierStoreSettings.SPARES_COMPRESSED), keys.currentId(), keys.pairs());
     }
 
-    /// The broker's, with the dynamic ones.
+    /// Returns the broker's current settings, including dynamic ones.
     Settings settings() {
         return settings;
     }
@@ -133,7 +133,7 @@ public final class BrokerTier {
         return Math.round(ms * (1 + jitter * (random.below(201) - 100) / 100));
     }
 
-    /// Takes a place among the [#reads], if there is one.
+    /// Counts one more of the [#reads], or returns false if their limit is reached.
     boolean admitsRead() {
         int max = settings.get(TieringSettings.REMOTE_LOG_READER_THREADS)
                 + settings.get(TieringSettings.REMOTE_LOG_READER_MAX_PENDING_TASKS);
@@ -160,7 +160,7 @@ public final class BrokerTier {
         return all;
     }
 
-    /// Ends what is under way at the store.
+    /// Closes the object store, which ends the requests in progress.
     public void close() {
         store.close();
     }

@@ -24,7 +24,7 @@ final class CatalogPost {
     private final AtomicBoolean isBeginningWanted = new AtomicBoolean();
     private final AtomicInteger waitingRecords = new AtomicInteger();
 
-    /// What the reader says about one partition of `__remote_log_metadata`.
+    /// A message from the reader about one partition of `__remote_log_metadata`.
     sealed interface News {}
 
     /// The reader starts at the beginning, and all that it has sent about this partition before is void.
@@ -45,7 +45,7 @@ final class CatalogPost {
         receivers[loop.index()] = new Receiver(loop, take, new ConcurrentLinkedQueue<>());
     }
 
-    /// Has this partition of the topic read from now on.
+    /// Asks the reader to follow this partition of the metadata topic.
     void want(int partition) {
         wanted.add(partition);
     }
@@ -54,17 +54,17 @@ final class CatalogPost {
         return wanted;
     }
 
-    /// Has the topic created.
+    /// Asks the reader to create the metadata topic.
     void wishForTopic() {
         isTopicWanted.set(true);
     }
 
-    /// Whether a loop has missed the topic since the previous call.
+    /// Whether a loop has asked for the topic's creation since the previous call.
     boolean takeWishForTopic() {
         return isTopicWanted.getAndSet(false);
     }
 
-    /// Has all partitions read from their beginning again.
+    /// Asks the reader to read all partitions from the beginning again.
     void wishToBeginAgain() {
         isBeginningWanted.set(true);
     }

@@ -65,7 +65,7 @@ final class CatalogReader {
     private Uuid topicId = Uuid.ZERO;
     private boolean isCreating;
 
-    /// A fetch waits for news, and other requests must not wait behind it: they have connections of their own.
+    /// The reader's connections. Fetches have their own, so that other requests do not queue behind a long poll.
     record Ways(Brokers fetching, Brokers asking, ControllerChannel controller) {}
 
     /// One partition of the topic.
@@ -99,7 +99,7 @@ final class CatalogReader {
         return topic;
     }
 
-    /// Fetches from every leader that is not being asked. What has failed waits for this call.
+    /// Fetches from every leader that has no fetch in flight. This also retries failed fetches.
     void tick() {
         if (!job.isPaused()) job.run(this::fetchAll);
     }
@@ -129,7 +129,7 @@ final class CatalogReader {
 
     private void create() {
         Settings wanted = TierStoreSettings.topic(tier.settings());
-        // Who runs the groups' topic on fewer brokers than three has no more for this one.
+        // If __consumer_offsets has fewer than three replicas, the cluster probably has too few brokers for three here.
         short replicas = wanted.isGiven(TierStoreSettings.REPLICAS) ? wanted.get(TierStoreSettings.REPLICAS)
                 : (short) Math.min(TierStoreSettings.REPLICAS.preset(),
                         tier.settings().get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR));
@@ -223,7 +223,7 @@ final class CatalogReader {
             }
             return true;
         } catch (Malformed bad) {
-            // To pass over it might be to miss that a segment is being deleted.
+            // The batch is not skipped, because it might say that a segment is being deleted.
             warn("read", "partition " + row.partitionIndex() + " at offset " + feed.position + ": " + bad.getMessage());
             return false;
         }
@@ -240,7 +240,8 @@ final class CatalogReader {
         }
     }
 
-    /// The partition has lost its end, or its beginning has expired: it is read anew from where it begins.
+    /// Reads the partition again from its log start offset, because it was truncated or its oldest records have
+    /// expired.
     private void outOfRange(Feed feed, int index) {
         var row = ListOffsetsRequest.Partition.DEFAULT.withPartitionIndex(index).withTimestamp(-2);
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTopics(

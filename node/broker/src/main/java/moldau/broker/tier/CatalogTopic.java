@@ -92,7 +92,8 @@ final class CatalogTopic {
     private void take(CatalogPost.News news) {
         switch (news) {
             case CatalogPost.Begun(int index, Uuid topicId) -> {
-                // The feed stays known until its writers are told, so that they are told after a bug too.
+                // The old feed is replaced only after its pending writes are failed, so that forget() still finds them
+                // after a bug.
                 if (feeds.get(index) instanceof Feed before) before.giveUp();
                 feeds.put(index, new Feed(topicId));
             }
@@ -123,9 +124,10 @@ final class CatalogTopic {
         return feed != null && topic != null && feed.topicId.equals(topic.id()) ? feed : null;
     }
 
-    /// Is another object if the topic had to be read anew.
+    /// Returns the remote segment metadata that covers a partition. It is a new object whenever the topic had to be
+    /// read again.
     ///
-    /// @return null until all that was written before the node first asked for it is read
+    /// @return null until the reader has caught up with the metadata partition
     TierCatalog catalog(TieredId of) {
         TopicImage topic = topic();
         if (topic == null) tier.catalogPost.wishForTopic();
@@ -138,7 +140,7 @@ final class CatalogTopic {
         return feed != null && feed.isCaughtUp ? feed.catalog : null;
     }
 
-    /// Those of the partitions that this broker leads, as far as they are read.
+    /// Returns the caught-up catalogs of the metadata partitions that this broker leads.
     List<TierCatalog> led() {
         TopicImage topic = topic();
         var led = new ArrayList<TierCatalog>();
@@ -154,9 +156,9 @@ final class CatalogTopic {
         job.run(() -> feeds.values().forEach(Feed::tell));
     }
 
-    /// Writes records about one partition, all or none.
+    /// Writes metadata records about one partition atomically.
     ///
-    /// @param written hears, later, whether they are in the [#catalog]; if not they may get there still
+    /// @param written later gets true once they are in the [#catalog]; after false, they may still arrive there
     void write(TieredId of, List<RemoteRecord> records, Guard guard, Consumer<Boolean> written) {
         Consumer<Boolean> done = guard.callback(written);
         TopicImage topic = topic();

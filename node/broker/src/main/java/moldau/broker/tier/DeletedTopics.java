@@ -15,13 +15,13 @@ import moldau.wire.Uuid;
 import moldau.wire.message.AllocateProducerIdsRequest;
 import moldau.wire.message.AllocateProducerIdsResponse;
 
-/// Takes the segments of deleted topics out of the tier. That falls to the broker that leads their part of the catalog,
-/// since it is there for as long as anything is left, whichever replicas were away when the topic went.
+/// Deletes the remote segments of deleted topics. The leader of their partition of `__remote_log_metadata` does this,
+/// so it does not matter which replicas were down at the deletion.
 ///
-/// That a topic is not in the image proves nothing: it may be newer. A topic is deleted if this broker saw it go, or if
-/// it is missing from an image that is newer than its segments. To know that without a clock, the broker has the
-/// controller write a record after it has seen the segments, and waits until that record is in the image. It asks for a
-/// block of producer ids, because every controller grants one and an unused block does no harm.
+/// A topic that is missing from the image may just be newer than the image. A topic is deleted if this broker saw its
+/// deletion, or if it is missing from an image that is newer than its segments. To know that without a clock, the
+/// broker has the controller write a record after it has seen the segments, and waits until that record is in the
+/// image. It asks for a block of producer ids, because every controller grants one and an unused block does no harm.
 final class DeletedTopics {
     private static final int REMEMBERED_MAX = 10_000;
 
@@ -46,7 +46,8 @@ final class DeletedTopics {
         this.job = new GuardedJob(all.shard, "removal of deleted topics from remote storage", this::forget, () -> {});
     }
 
-    /// A barrier proves nothing about topics that are doubted later, so it goes too, even if it is still under way.
+    /// Resets the job after a bug. The barrier is discarded even if its request is in flight, because it proves nothing
+    /// about topics that are checked later.
     private void forget() {
         isBusy = false;
         doubted.clear();
@@ -73,8 +74,8 @@ final class DeletedTopics {
         var unknown = new LinkedHashSet<Uuid>();
         for (TierCatalog catalog : all.topic.led()) {
             for (TieredId each : catalog.partitions()) {
-                // After partitions were added to the catalog's topic, what is said of it would go to another one, and
-                // would be said again for ever.
+                // If the metadata topic has gained partitions, the deletion records would go to another partition than
+                // this catalog's, and the deletion would repeat forever.
                 if (exists(each.topicId()) || all.topic.catalog(each) != catalog) continue;
                 if (deleted.contains(each.topicId())) {
                     delete(catalog, each);

@@ -5,7 +5,7 @@ import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TieredId;
 import moldau.wire.Uuid;
 
-/// One loop's catalog as a [moldau.base.Witness] sees it, who compares it with a replay of the remote log metadata.
+/// Exposes one loop's catalog to a [moldau.base.Witness], which compares it with a replay of the remote log metadata.
 ///
-/// @param covers tells the partitions that belong to that loop
+/// @param covers selects the partitions that belong to that loop
 public record ObservedCatalog(TierCatalog live, Uuid topicId, Predicate<TieredId> covers) {}

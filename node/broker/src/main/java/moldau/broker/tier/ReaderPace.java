@@ -1,12 +1,12 @@
 package moldau.broker.tier;
 
-/// How fast a reader goes from run to run of a partition, and so how many blocks are downloaded ahead of it.
+/// Tracks how fast a consumer reads through a partition's remote data, to decide how many blocks to prefetch.
 ///
-/// A block that waits for long takes room from other readers, and is downloaded again if it has to make way. So a
-/// reader gets only the blocks that it will need soon, and one that looks at a few records gets none.
+/// A block that waits for long takes memory from other consumers, and is downloaded again if it is evicted. So a
+/// consumer gets only the blocks that it will need soon, and one that looks at a few records gets none.
 ///
-/// @param runs how many runs it has read in a row before this one
-/// @param askedMs when this run was asked for
+/// @param runs how many [RemoteRun]s it has read in a row before this one
+/// @param askedMs when this run was requested
 record ReaderPace(int runs, long askedMs, int blocksAhead) {
     /// With the read that waits for the next block, this leaves one of the default ten threads to other readers.
     static final int BLOCKS_AHEAD_MAX = 8;

@@ -13,16 +13,16 @@ import moldau.log.Log;
 import moldau.log.tier.RemoteRun;
 import moldau.log.tier.TierMap;
 
-/// The runs that the readers of one loop got from the tier lately, and those on their way. Readers take from here
-/// only; what is missing is fetched on the tier's threads, and one run ahead of a reader who goes on.
+/// One event loop's cache of runs, which are batches downloaded together from remote storage. Fetches read only from
+/// here. A miss is downloaded on the reader threads, and a sequential consumer's next run is prefetched.
 ///
-/// All loops share one [RunRoom]. Runs on their way count against it, and one that nobody has read to its end makes
-/// way only after a while: so however many readers there are, memory is bounded and some of them advance.
-/// [RunSize] keeps slow readers from having the same bytes downloaded again and again.
+/// All loops share one [RunRoom], and pending downloads count against it. A run that was not read to its end is evicted
+/// only after a while. So however many consumers there are, memory is bounded and some of them advance. [RunSize] keeps
+/// slow consumers from having the same bytes downloaded again and again.
 final class RunCache {
     static final long UNREAD_KEPT_MS = 2_000;
 
-    /// Compaction counts on it that what it replaced is not read for ever.
+    /// The maximum age of a cached run. Compaction relies on replaced segments not being served forever.
     private static final long KEPT_MS = 30_000;
     private static final long FAILED_PAUSE_MS = 500;
 
@@ -60,7 +60,8 @@ final class RunCache {
         final Runs of;
         final RemoteRun run;
 
-        /// From here on, transactions were open when it was read: its list of aborted ones may lack some.
+        /// The last stable offset at the time of the download. From there on, the list of aborted transactions may be
+        /// incomplete.
         final long decidedEnd;
         final long loadedMs;
         final ReaderPace pace;
@@ -114,7 +115,9 @@ final class RunCache {
         return floor == null || floor.getValue().run.to() <= offset ? null : floor.getValue();
     }
 
-    /// @return whether it is on its way
+    /// Starts a download if the limits allow it.
+    ///
+    /// @return whether the run is being downloaded
     private boolean load(TieredPartition of, Runs runs, long offset, int fetchBytes, Need need) {
         if (runs.loading.contains(offset)) return true;
         if (nowMs() < runs.pausedUntilMs || tier.fetchRate.isExceeded()) return false;
@@ -122,7 +125,7 @@ final class RunCache {
         Log log = of.partition.log();
         long decidedEnd = log.lastStableOffset();
         List<AbortedTransaction> aborts = log.abortedTransactions(offset, map.at(offset).to());
-        // Taking room may drop the run before this one.
+        // This comes first, because takeRoom may evict the previous run.
         ReaderPace pace = at(runs, offset - 1) instanceof Held before && before.run.to() == offset
                 ? before.pace.next(nowMs()) : ReaderPace.first(nowMs());
         if (!tier.admitsRead()) return false;
@@ -201,13 +204,13 @@ final class RunCache {
         room.add(loop, -size(one));
     }
 
-    /// Its log may be of another history now.
+    /// Drops a partition's cached runs, because its leader epoch history may have changed.
     void forget(TieredPartition of) {
         Runs runs = partitions.remove(of);
         if (runs != null) List.copyOf(runs.byOffset.values()).forEach(this::drop);
     }
 
-    /// Its readers are to ask again at the next tick.
+    /// Makes the partition's waiting fetches retry at the next tick.
     void wakeLater(TieredPartition of) {
         waiting.add(of);
     }

@@ -26,7 +26,7 @@ import moldau.log.Tiering;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.TopicImage;
 
-/// All that one loop does about the remote tier. There is none on a broker without one.
+/// The remote storage work of one event loop. It exists only on brokers with remote storage.
 public final class ShardTier implements Component {
     private static final long TICK_MS = 100;
     private static final Metric QUEUE = Metric.gauge("org.apache.kafka.storage.internals.log",
@@ -144,7 +144,7 @@ public final class ShardTier implements Component {
         return steps.uploadFailures.latest(shard.clock().nowMs());
     }
 
-    /// @return tells the figures of this moment, on any thread
+    /// Takes a snapshot of the metrics, which the result may report on any thread.
     public Consumer<Readings> figures() {
         var holdings = new ArrayList<TierMeters.Holdings>();
         for (TieredPartition each : partitions.values()) {

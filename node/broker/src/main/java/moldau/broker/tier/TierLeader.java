@@ -27,16 +27,16 @@ import moldau.log.tier.TierExpiry;
 import moldau.log.tier.TierMap;
 import moldau.wire.Uuid;
 
-/// What the leader of one partition does to its tier, in one leader epoch. One step at a time, the next as soon as one
-/// went well:
+/// A partition leader's remote storage work in one leader epoch. It runs one step at a time, and starts the next as
+/// soon as one has succeeded:
 ///
 /// ```text
 ///   survey, once ──► raise the start ──► delete what nobody needs ──► copy the next segment
 ///                                                                 └─► compact, beside the others
 /// ```
 final class TierLeader {
-    /// Failed copies of one segment whose objects could not be deleted. Beyond it the store is taken to be away, and
-    /// the catalog is spared further attempts.
+    /// The limit of failed uploads of one segment whose objects could not be deleted. At the limit, the store is
+    /// assumed to be down, and no further attempts are added to the metadata topic.
     private static final int LEFTOVERS_MAX = 3;
     private static final long THROTTLED_MS = 200;
 
@@ -211,7 +211,8 @@ final class TierLeader {
         rest(all.tier.copyRate.isExceeded() ? THROTTLED_MS : all.tier.intervalMs());
     }
 
-    /// Only what has left the disk: there a reader could still meet a value whose tombstone is aging in the tier.
+    /// Compacts the remote segments below the local log start offset, if that is due. Above it, a consumer could still
+    /// read a value from the disk while its tombstone expires in remote storage.
     private void compact() {
         Log log = partition.log();
         boolean may = log.settings().compacts() && log.settings().tiering().isOn() && nowMs() >= compactsFromMs
@@ -225,7 +226,7 @@ final class TierLeader {
         NavigableMap<Long, Integer> history = log.tier().history();
         var groups = new ArrayDeque<TierCompaction.Group>();
         Guard guard = guardOf(compaction);
-        // Only now, because a disk that fails above would leave the whole node without compactions.
+        // The node's only compaction slot is taken last, because a disk failure above would leak it.
         if (!all.tier.isCompacting.compareAndSet(false, true)) return;
         compacting = compaction;
         guard.run(() -> all.tier.copiers.run(null,
@@ -236,7 +237,7 @@ final class TierLeader {
                 })));
     }
 
-    /// The node has one compaction of remote storage at a time, and a bug must not keep that place.
+    /// Returns a guard that releases the node's only slot for remote compaction after a bug.
     private Guard guardOf(TierCompaction compaction) {
         return bug -> {
             tiered.job.failed(bug);

@@ -10,7 +10,7 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.log.LogTier;
 
-/// What one loop counts of the tier, for each topic and for all, under Apache Kafka's names. On that loop.
+/// One event loop's remote storage metrics, by topic and in total, under Apache Kafka's names. It is used on that loop.
 final class TierMeters {
     static final Metric COPIES = meter("RemoteCopyRequestsPerSec", "Attempts to upload a segment to remote storage");
     static final Metric COPY_ERRORS = meter("RemoteCopyErrorsPerSec", "Failed uploads to remote storage");
@@ -43,7 +43,7 @@ final class TierMeters {
     private final long[] ofAll = new long[METERS.size()];
     private final Map<String, long[]> ofTopics = new HashMap<>();
 
-    /// What one partition that is led here has in the tier, and what waits.
+    /// A leader partition's size in remote storage, and its backlogs of uploads and deletions.
     record Holdings(String topic, long bytes, int segments, LogTier.Backlog toCopy, LogTier.Backlog toDelete) {
         private void tell(Readings to, String... tags) {
             to.value(BYTES, bytes, tags);
@@ -69,8 +69,8 @@ final class TierMeters {
         ofTopics.computeIfAbsent(topic, _ -> new long[METERS.size()])[at] += more;
     }
 
-    /// @param lives says which topics are still there; the others are forgotten
-    /// @return tells the figures of this moment, on any thread
+    /// @param lives selects the topics that still exist; the metrics of the others are dropped
+    /// @return a snapshot that may be reported on any thread
     Consumer<Readings> figures(List<Holdings> holdings, Predicate<String> lives) {
         ofTopics.keySet().removeIf(lives.negate());
         long[] totals = ofAll.clone();

@@ -3,8 +3,8 @@ package moldau.broker.tier;
 import moldau.base.Allowance;
 import moldau.base.Clock;
 
-/// How many bytes a second may go to the tier, or come from it. A segment may be worth minutes of the rate, so it is
-/// a debt that has to be paid, and no sample that is forgotten after some seconds. Shared by loops.
+/// Limits the bytes per second to or from remote storage. It is a token bucket rather than a sampled rate, because one
+/// segment may use up minutes of the quota. Thread-safe.
 final class TierRate {
     private final Clock clock;
     private final Allowance bucket;
@@ -27,7 +27,7 @@ final class TierRate {
         bucket.take(bytes, clock.nowNanos());
     }
 
-    /// What was recorded was not sent after all.
+    /// Refunds bytes that were recorded but not sent.
     void takeBack(long bytes) {
         record(-bytes);
     }

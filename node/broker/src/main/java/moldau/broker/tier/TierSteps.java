@@ -20,8 +20,8 @@ import moldau.wire.record.RemoteRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The two ways in which the tier changes. Each says in the catalog what it is about to do, does it, and says that it
-/// is done; so whoever comes after a crash finds what is left. On one loop.
+/// Uploads and deletes remote segments. Each operation is recorded in the remote log metadata before it starts and
+/// after it ends, so that the next leader can clean up after a crash. On one loop.
 final class TierSteps {
     private static final Logger LOG = LoggerFactory.getLogger(TierSteps.class);
 
@@ -40,13 +40,14 @@ final class TierSteps {
         this.troubles = new Seldom(shard.clock());
     }
 
-    /// @param stands whether what was read is still what the log has
-    /// @param unreadable hears what the local disk said
+    /// @param stands whether the uploaded content still matches the log
+    /// @param unreadable gets the error if the local disk cannot be read
     record Source(SegmentObjects.Content content, BooleanSupplier stands, Consumer<DiskFault> unreadable) {}
 
-    /// @param done hears whether the segment is copied and the catalog knows; else what is left is given up later
+    /// @param done gets whether the segment is uploaded and recorded as finished; if not, its remains are deleted later
     void copy(RemoteSegment segment, Source source, Guard guard, Consumer<Boolean> done) {
-        // At once, or all partitions would find the rate unused while this one waits for the catalog.
+        // The quota is charged up front, or all partitions would start uploads while this one waits for its metadata
+        // write.
         tier.copyRate.record(segment.bytes());
         topic.write(segment.of(), List.of(segment.started()), guard, isSaid -> {
             if (isSaid) {
@@ -87,7 +88,8 @@ final class TierSteps {
         }));
     }
 
-    /// Another broker may have given it up, and deleted its objects before we wrote them: nobody else would come by.
+    /// Ends a failed upload. If another broker has abandoned the segment, it may have deleted the objects before they
+    /// were written, so they are deleted again here.
     private void notCopied(RemoteSegment segment, Guard guard, Consumer<Boolean> done) {
         boolean isGivenUp = state(segment) == State.DELETING || state(segment) == State.DELETED;
         if (isGivenUp) tier.erasers.run(null, () -> tier.objects.delete(segment), shard.loop(),
@@ -95,8 +97,8 @@ final class TierSteps {
         else done.accept(false);
     }
 
-    /// @param all of one partition
-    /// @param done hears whether it went well
+    /// @param all segments of one partition
+    /// @param done gets whether the deletion has succeeded
     void delete(List<RemoteSegment> all, Guard guard, Consumer<Boolean> done) {
         List<RemoteRecord> said = all.stream().filter(each -> each.state() != State.DELETING)
                 .map(each -> says(each, State.DELETING)).toList();
@@ -109,7 +111,7 @@ final class TierSteps {
 
     private void erase(List<RemoteSegment> wanted, Guard guard, Consumer<Boolean> done) {
         TieredId of = wanted.getFirst().of();
-        // One that was given up may have been finished just before.
+        // An abandoned upload may have finished just before its deletion was recorded, and then it stays.
         List<RemoteSegment> all = wanted.stream().filter(each -> state(each) == State.DELETING).toList();
         if (all.isEmpty()) {
             shard.loop().insist(guard.task(() -> done.accept(true)));

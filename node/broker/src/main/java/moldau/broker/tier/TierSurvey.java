@@ -16,8 +16,8 @@ import moldau.wire.record.RemoteRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a leader does first if its disk or the catalog may have lost something: it looks into the store itself, and
-/// tells the catalog of the whole segments that are there. If its log is empty, it begins it behind them.
+/// A leader's first step if its disk or the remote log metadata may have lost something. It lists the object store, and
+/// adds the complete segments there to the metadata. An empty local log then starts after them.
 final class TierSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(TierSurvey.class);
 
@@ -34,7 +34,7 @@ final class TierSurvey {
         this.isCurrent = isCurrent;
     }
 
-    /// @param done hears whether it went well
+    /// @param done gets whether the survey has succeeded
     void run(Consumer<Boolean> done) {
         Log log = tiered.partition.log();
         boolean isEmpty = !tiered.partition.isLeader();
@@ -84,7 +84,7 @@ final class TierSurvey {
         }
     }
 
-    /// No topic takes the segments of one that lives.
+    /// Returns the earlier topics to restore from, except those that still exist and thus own their segments.
     private List<TieredId> forebears() {
         return all.tier.forebears(tiered.id).stream().filter(each -> all.shard.image().topic(each.topicId()) == null)
                 .toList();
@@ -109,7 +109,8 @@ final class TierSurvey {
         });
     }
 
-    /// The newest history that the tier has is that of the segment with the latest epoch.
+    /// Starts an empty log after the remote segment with the highest leader epoch and offset, which has the newest
+    /// history.
     private void begin(Consumer<Boolean> done) {
         RemoteSegment last = tiered.catalog().segments(tiered.id).stream()
                 .filter(each -> each.state() == RemoteSegment.State.COPIED)

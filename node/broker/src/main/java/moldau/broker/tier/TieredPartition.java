@@ -42,7 +42,7 @@ final class TieredPartition implements Tier {
     private boolean isHeldBack;
     private long freesAtMs;
 
-    // The map, and what it was made of.
+    // The cached map, and the inputs from which it was built.
     private TierMap map;
     private TierCatalog mappedCatalog;
     private long mappedVersion;
@@ -90,7 +90,8 @@ final class TieredPartition implements Tier {
                 && image.leaderEpoch() == partition.knownEpoch();
     }
 
-    /// An empty log may be one that a disk has lost. If it took records from offset 0 on, the tier's would be hidden.
+    /// An empty log leads only after a [TierSurvey], because the disk may have lost it. New records from offset 0 on
+    /// would hide those in remote storage.
     @Override
     public boolean mayLead(int epoch) {
         Log log = partition.log();
@@ -116,7 +117,7 @@ final class TieredPartition implements Tier {
                 aborted.stream().map(Producers.State::transactionStart).toList());
     }
 
-    /// Its role or its settings are others.
+    /// Called when the replica's role or its settings have changed.
     void changed() {
         all.runs.forget(this);
         if (leader != null) leader.hurry();
@@ -137,7 +138,7 @@ final class TieredPartition implements Tier {
         freeDisk();
     }
 
-    /// Tells the log how far it is copied, and lets it drop what it need not keep of that. With a catalog only.
+    /// Tells the log how far it is uploaded, and applies local retention. The [#catalog] must be loaded.
     TierMap freeDisk() {
         Log log = partition.log();
         long copiedEnd = map().reach(log.startOffset());
@@ -226,7 +227,9 @@ final class TieredPartition implements Tier {
         else behind(holder, found);
     }
 
-    /// @param found gets null if the store does not tell
+    /// Downloads the leader epochs and the producer state as of the segment's end.
+    ///
+    /// @param found gets null if that fails
     void behind(RemoteSegment segment, Consumer<Beginning> found) {
         var past = new TierReader.Past[1];
         all.meters.count(TierMeters.BEGINNINGS, id.topic(), 1);

@@ -9,18 +9,18 @@ import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.log.Cleaning;
 
-/// Which shards compact now: as many at a time as there are cleaners, since each has a table of
-/// keys. In the order in which they asked. On any thread.
+/// Limits how many shards compact at once to the number of cleaners, because each needs a key table. Shards are served
+/// in the order in which they asked. On any thread.
 public final class CleanerSlots {
     private final LinkedHashMap<Loop, Task> waiting = new LinkedHashMap<>();
     private final Set<Loop> busy = new HashSet<>();
     private int count;
 
-    /// What the broker's settings say of compaction.
+    /// The broker's compaction settings.
     ///
     /// @param count `log.cleaner.threads`
-    /// @param bytesPerSecond that all of them together may read and write
-    /// @param limits of each
+    /// @param bytesPerSecond the I/O limit of all cleaners together
+    /// @param limits the memory limits of each cleaner
     public record Rules(int count, double bytesPerSecond, Cleaning.Limits limits) {
         private static final long TABLE_BYTES_MIN = 1 << 20;
         /// The buffers for reading and writing take at most this fraction of what the key tables may.
@@ -29,7 +29,8 @@ public final class CleanerSlots {
         /// @param tableBytesMax what the node's memory budget has for the key tables of these cleaners together
         public static Rules of(Settings broker, long tableBytesMax) {
             long tableBytes = Math.min(broker.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE), tableBytesMax);
-            // The settings may promise more memory than this node has. Fewer cleaners then keep room for keys.
+            // If the settings need more memory than this node has, fewer cleaners run, so that each has a usable key
+            // table.
             int count = (int) Math.min(
                     broker.get(BrokerLogSettings.LOG_CLEANER_THREADS), Math.max(1, tableBytes / TABLE_BYTES_MIN));
             int each = Math.max(1, count);
@@ -60,7 +61,7 @@ public final class CleanerSlots {
         next();
     }
 
-    /// There may be more of them now, or fewer.
+    /// Changes the number of cleaners.
     synchronized void count(int now) {
         count = now;
         next();

@@ -35,7 +35,8 @@ final class CopyingFollowers {
             if (end >= partition.log().highWatermark() || !shard.image().isActive(broker)) positions.remove(follower);
             else if (!isStuck(follower, end)) from = Math.min(from, end);
         }
-        // A follower below the earlier removals cannot tell where a new one was, and would begin again after any.
+        // A follower that is behind earlier tombstone removals would restart its copy after any new one, so none is
+        // allowed.
         return from < partition.log().purges().endOffset() ? 0 : from;
     }
 

@@ -1,5 +1,5 @@
-/// What is done to logs by the clock, a bounded amount at a time.
+/// Periodic maintenance of logs, in bounded steps.
 ///
-/// [LogUpkeep] applies retention and flushes, [Compactor] compacts, [CheckpointWriter] notes how far each log is
-/// synced, committed and clean, and [Scrubber] reads all logs now and then to find what has rotted on the disk.
+/// [LogUpkeep] applies retention and flushes, [Compactor] compacts, [CheckpointWriter] records how far each log is
+/// flushed, committed and compacted, and [Scrubber] reads all logs periodically to find corruption.
 package moldau.broker.upkeep;

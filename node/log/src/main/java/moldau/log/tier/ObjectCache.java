@@ -21,7 +21,7 @@ final class ObjectCache {
         this.bytesMax = bytesMax;
     }
 
-    /// Nobody waits for another's load: two that miss at once both load.
+    /// Returns the cached value, or loads it. Threads that miss at the same time each load it, rather than wait.
     <T> T get(String key, Class<T> type, Supplier<T> load, ToIntFunction<T> size) {
         T known = find(key, type);
         if (known != null) return known;
@@ -45,7 +45,7 @@ final class ObjectCache {
         }
     }
 
-    /// What was read of these objects may have been damaged on its way.
+    /// Drops the entries whose keys have this prefix, for example because their download may have been corrupt.
     synchronized void forget(String keyStart) {
         entries.entrySet().removeIf(each -> {
             boolean goes = each.getKey().startsWith(keyStart);

@@ -35,14 +35,14 @@ public record RemoteRun(long from, long to, ByteBuffer batches, List<AbortedTran
                 aborted.stream().filter(each -> each.lastOffset() >= offset && each.firstOffset() < behind).toList());
     }
 
-    /// Its batches for somebody who may hold them for long. A small part is copied, or it would keep all that was read
-    /// with it in memory.
+    /// Returns the batches for a caller that may hold them for long. A small slice is copied, so that it does not keep
+    /// the whole download in memory.
     public ByteBuffer batchesToKeep() {
         if (batches.remaining() >= batches.array().length / 2) return batches;
         return ByteBuffer.allocate(batches.remaining()).put(batches.duplicate()).flip();
     }
 
-    /// One batch without records, which takes a reader over offsets that have none.
+    /// Returns one empty batch, which moves a consumer past offsets that have no records.
     public static RemoteRun gap(long from, long to, int epoch) {
         long end = Math.min(to, from + Integer.MAX_VALUE);
         try (var builder = new BatchBuilder()) {

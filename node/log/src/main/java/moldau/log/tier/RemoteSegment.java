@@ -10,20 +10,21 @@ import moldau.wire.record.RemoteLogSegmentMetadataRecord.LeaderEpoch;
 import moldau.wire.record.RemoteLogSegmentMetadataUpdateRecord;
 import moldau.wire.record.RemoteRecord;
 
-/// One attempt to put a stretch of a log into the tier, and how far it has come.
+/// The metadata and the state of one remote segment. Each upload attempt is a segment of its own.
 ///
-/// @param end the offset after it
+/// @param end the offset after its last one
 /// @param newestMs its largest timestamp
-/// @param begunMs when its copy began
-/// @param epochs of its batches, by rising offset
+/// @param begunMs when its upload began
+/// @param epochs the leader epochs of its batches, by rising offset
 public record RemoteSegment(
         TieredId of, Uuid id, long start, long end, int bytes, long newestMs, long begunMs, int broker,
         List<LeaderEpoch> epochs, boolean hasAborts, SegmentNotes notes, State state) {
 
-    /// In the order of their codes, and of their coming. Only a copied one is read.
+    /// A segment passes through these states in order, and their ordinals are the stored codes. Only a `COPIED` one is
+    /// read.
     public enum State { COPYING, COPIED, DELETING, DELETED }
 
-    /// One whose copy is about to begin.
+    /// Creates the metadata of a segment whose upload is about to begin.
     public static RemoteSegment begin(
             TieredId of, Uuid id, ClosedSegment.Outline outline, SegmentNotes notes, int broker, long nowMs) {
         var epochs = new ArrayList<LeaderEpoch>();
@@ -51,7 +52,8 @@ public record RemoteSegment(
         return new RemoteSegment(of, id, start, end, bytes, newestMs, begunMs, broker, epochs, hasAborts, said, now);
     }
 
-    /// The same objects as a segment of another topic, in whose first epoch it all happened.
+    /// Returns this segment as part of a restored topic. It refers to the same objects, and all its records count as
+    /// leader epoch 0.
     public RemoteSegment adoptedBy(TieredId heir) {
         return new RemoteSegment(heir, id, start, end, bytes, newestMs, begunMs, broker,
                 List.of(new LeaderEpoch(0, start)), hasAborts, new SegmentNotes(null, path(), false, true, false),
@@ -65,22 +67,22 @@ public record RemoteSegment(
         return of.folder() + "0".repeat(20 - digits.length()) + digits + "-" + id;
     }
 
-    /// @return -1 if it has none there
+    /// Returns the leader epoch of an offset, or -1 if none is known.
     public int epochAt(long offset) {
         int epoch = -1;
         for (LeaderEpoch each : epochs) if (each.offset() <= offset) epoch = each.leaderEpoch();
         return epoch;
     }
 
-    /// Says that its copy begins.
+    /// Returns the metadata record for the start of the upload.
     public RemoteRecord started() {
         var partition = new RemoteLogSegmentMetadataRecord.TopicPartition(of.topic(), of.topicId(), of.partition());
         return new RemoteLogSegmentMetadataRecord(new RemoteLogSegmentMetadataRecord.SegmentId(partition, id), start,
                 end - 1, broker, newestMs, begunMs, epochs, bytes, null, (byte) State.COPYING.ordinal(), !hasAborts);
     }
 
-    /// Says that it has come to `next`. A copy that was not finished when this was decided is deleted only if it
-    /// still is not when the record is read: else others may already count on it.
+    /// Returns the metadata record for a change to the state `next`. The deletion of an unfinished upload is
+    /// conditional: it is ignored if the upload finishes first, because replicas may then rely on the segment.
     public RemoteRecord becomes(State next, int by, long nowMs) {
         var partition =
                 new RemoteLogSegmentMetadataUpdateRecord.TopicPartition(of.topic(), of.topicId(), of.partition());

@@ -84,7 +84,8 @@ record SegmentManifest(
         json.end();
     }
 
-    /// The count; with two or more a base and a width for all but the last; then the sizes. We give each four bytes.
+    /// Encodes the chunk sizes in Aiven's format: their count, a base and a byte width if there are several, and then
+    /// the sizes. This always uses base 0 and four bytes.
     private byte[] packedSizes() {
         boolean isMany = storedBytes.length > 1;
         var packed = ByteBuffer.allocate(Integer.BYTES * (1 + storedBytes.length) + (isMany ? Integer.BYTES + 1 : 0));

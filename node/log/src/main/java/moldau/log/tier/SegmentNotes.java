@@ -7,14 +7,14 @@ import moldau.base.fault.Malformed;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
 
-/// The custom metadata of a remote segment: Kafka's tagged fields. Tags 1 and 2 are those of Aiven's plug-in, which
-/// passes over ours.
+/// The custom metadata of a remote segment, encoded as Kafka's tagged fields. Tags 1 and 2 are those of Aiven's
+/// plug-in, which ignores Moldau's.
 ///
-/// @param prefix of its keys; null: the one that is configured
-/// @param path of its objects without prefix and suffix; null: the one that follows from its id
-/// @param isCompacted compaction wrote it, so its keys need not be looked at again
-/// @param isAdopted another topic wrote it, whose epochs and producers mean nothing here
-/// @param isGivenUp of a deletion: it counts only if the copy was not finished
+/// @param prefix the prefix of its object keys, or null for the configured one
+/// @param path its object key without prefix and suffix, or null to derive that from its id
+/// @param isCompacted whether compaction wrote it, so that it counts as clean
+/// @param isAdopted whether it was restored from another topic, whose epochs and producers mean nothing here
+/// @param isGivenUp marks a deletion that applies only if the upload has not finished
 public record SegmentNotes(String prefix, String path, boolean isCompacted, boolean isAdopted, boolean isGivenUp) {
     public static final SegmentNotes NONE = new SegmentNotes(null, null, false, false, false);
     public static final SegmentNotes COMPACTED = new SegmentNotes(null, null, true, false, false);
@@ -26,7 +26,7 @@ public record SegmentNotes(String prefix, String path, boolean isCompacted, bool
     private static final int IS_ADOPTED = 101;
     private static final int IS_GIVEN_UP = 102;
 
-    /// What another plug-in wrote says nothing.
+    /// Parses custom metadata. Another plug-in's format gives [#NONE].
     static SegmentNotes of(byte[] bytes) {
         if (bytes == null || bytes.length == 0) return NONE;
         try {

@@ -36,7 +36,7 @@ import moldau.wire.batch.Codec;
 ///                                                                     .rsm-manifest   where each lies
 /// ```
 ///
-/// The manifest is written last and deleted first: where it is, all is there.
+/// The manifest is written last and deleted first, so a segment that has one is complete.
 public final class SegmentObjects {
     private static final String LOG = ".log";
     private static final String INDEXES = ".indexes";
@@ -59,13 +59,13 @@ public final class SegmentObjects {
             String prefix, int chunkBytes, boolean compresses, boolean sparesCompressed, String keyId,
             Map<String, KeyPair> keys) {}
 
-    /// What goes beside a segment's batches.
+    /// The state that is uploaded with a segment's batches.
     ///
-    /// @param producers their snapshot as of its end
-    /// @param history the log's epochs by their first offsets, up to its end
+    /// @param producers the producer snapshot as of the segment's end
+    /// @param history the log's leader epochs by their first offsets, up to the segment's end
     public record Beside(ByteBuffer producers, NavigableMap<Long, Integer> history, List<AbortedTransaction> aborted) {}
 
-    /// Shows a segment's batches in order.
+    /// Supplies a segment's batches in order.
     public interface Content {
         Beside show(Consumer<Batch> each);
     }
@@ -80,7 +80,8 @@ public final class SegmentObjects {
         }
     }
 
-    /// Where a batch begins in the log's file, and the part of it that came with the block before. Nobody changes it.
+    /// A batch's position in the segment, and its first bytes, which were downloaded with the previous block.
+    /// Immutable.
     record Bookmark(int position, ByteBuffer fetched) {}
 
     /// @param cacheBytes half for manifests, indexes and bookmarks, and half for blocks that are read ahead
@@ -231,7 +232,8 @@ public final class SegmentObjects {
         return found;
     }
 
-    /// A manifest is alone if [SegmentRekeying] wrote it back while its segment was being deleted.
+    /// Whether a manifest's segment still has its other objects. [SegmentRekeying] can leave a manifest alone, by
+    /// writing it back while the segment is being deleted.
     ///
     /// @param keys of the manifest's folder
     static boolean hasData(String manifestKey, Set<String> keys) {
@@ -248,7 +250,7 @@ public final class SegmentObjects {
         }, opened -> Integer.BYTES * opened.manifest.storedBytes().length);
     }
 
-    /// @return no bytes if it has none of the kind
+    /// Returns one of the segment's indexes, which is empty if the segment has no such index.
     ByteBuffer index(RemoteSegment segment, Index index) {
         Opened opened = open(segment);
         Place place = opened.manifest.indexes().get(index);
@@ -309,7 +311,7 @@ public final class SegmentObjects {
         return ahead.plan(key + position, end - position, nowMs, () -> block(key, opened, position, end));
     }
 
-    /// One request, however many chunks it is.
+    /// Downloads a range of the segment in one request, however many chunks it spans.
     private ByteBuffer block(String key, Opened opened, int from, int to) {
         SegmentManifest manifest = opened.manifest;
         if (manifest.isPlain()) return stored(key, from, to - from);
@@ -344,7 +346,7 @@ public final class SegmentObjects {
         return chunk;
     }
 
-    /// Remembers where the reader goes on who asks for `offset` next.
+    /// Remembers the position at which a read from `offset` can continue.
     void bookmark(RemoteSegment segment, long offset, Bookmark bookmark) {
         cache.put(key(segment) + BOOKMARK + offset, bookmark, bookmark.fetched.capacity());
     }

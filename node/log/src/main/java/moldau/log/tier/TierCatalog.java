@@ -13,7 +13,7 @@ import moldau.wire.record.RemoteLogSegmentMetadataUpdateRecord;
 import moldau.wire.record.RemotePartitionDeleteMetadataRecord;
 import moldau.wire.record.RemoteRecord;
 
-/// What the records of one partition of `__remote_log_metadata` add up to. States only advance, so a record that is
+/// The remote segments according to one partition of `__remote_log_metadata`. States only advance, so a record that is
 /// written twice, or late, changes nothing.
 public final class TierCatalog {
     private final Map<TieredId, Shelf> shelves = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ public final class TierCatalog {
         return shelf == null ? List.of() : shelf.segments.values();
     }
 
-    /// Is another whenever [#segments] are others.
+    /// Returns a number that changes whenever the partition's [#segments] do.
     public long version(TieredId of) {
         Shelf shelf = shelves.get(of);
         return shelf == null ? 0 : shelf.version;

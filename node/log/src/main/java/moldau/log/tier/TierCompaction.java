@@ -15,12 +15,12 @@ import moldau.log.LogSettings;
 import moldau.log.tier.TierMap.Piece;
 import moldau.wire.batch.Batch;
 
-/// One compaction of what a partition has in the tier. No object is changed: neighbouring pieces are written as one
-/// new segment of the same offsets, which counts instead of them once it is finished ([TierMap]).
+/// One compaction of a partition's remote segments. No object is changed: adjacent pieces are written as one new
+/// segment for the same offsets, which replaces them once it is finished ([TierMap]).
 ///
-/// A record goes only if a later one of its key is in the tier. The new segments are finished from the oldest on, so a
-/// tombstone gets its date when all older values of its key are gone, and goes `delete.retention.ms` later. The local
-/// log is never compacted, so whoever reads on from the tier into it misses nothing.
+/// A record is removed only if a later one with its key is in remote storage. The new segments are finished from the
+/// oldest on, so a tombstone gets its delete horizon when all older values of its key are gone, and is removed
+/// `delete.retention.ms` later. The local log is never compacted, so a consumer that continues into it misses nothing.
 public final class TierCompaction implements AutoCloseable {
     private final TierReader reader;
     private final TierMap map;
@@ -38,11 +38,10 @@ public final class TierCompaction implements AutoCloseable {
         this.settings = settings;
     }
 
-    /// Does no I/O.
+    /// Returns a compaction if one is due, and otherwise null. Does no I/O.
     ///
-    /// @param start of the log
-    /// @param upTo nothing from here on is looked at
-    /// @return null if it does not pay
+    /// @param start the log start offset
+    /// @param upTo the offset from which nothing is compacted
     public static TierCompaction ifDue(
             TierReader reader, TierMap map, long start, long upTo, LogSettings settings, long nowMs) {
         LogSettings.Compaction rules = settings.compaction();
@@ -71,7 +70,7 @@ public final class TierCompaction implements AutoCloseable {
         return piece.segment().notes().isCompacted();
     }
 
-    /// A new segment ends where an old one does: nowhere else are the producers known.
+    /// A new segment must end where an old one does, because only those offsets have a producer snapshot.
     private static boolean mayEndWith(Piece piece) {
         return piece.to() == piece.segment().end();
     }
@@ -157,7 +156,8 @@ public final class TierCompaction implements AutoCloseable {
                 one.hasAborts() || two.hasAborts())));
     }
 
-    /// Where records expire too, an old segment must not grow young again by each one that joins it.
+    /// Whether two ranges may be merged. With time-based retention they must lie in the same `segment.ms` window, or
+    /// merging would keep old records from ever expiring.
     private boolean fit(ClosedSegment.Outline one, ClosedSegment.Outline two) {
         boolean expires = settings.deletes() && settings.retentionMs() >= 0;
         return (long) one.bytes() + two.bytes() <= settings.segmentBytes()
@@ -175,7 +175,7 @@ public final class TierCompaction implements AutoCloseable {
         });
     }
 
-    /// For each group once, in the order of [#plan].
+    /// Returns a group's compacted batches. Call this once for each group, in the order of [#plan].
     public SegmentObjects.Content content(Group group) {
         return each -> {
             for (Piece piece : group.pieces) sift(piece, each);

@@ -7,9 +7,10 @@ import java.util.Set;
 import moldau.log.LogSettings;
 import moldau.wire.Uuid;
 
-/// What a leader takes out of the tier. First the start of the log rises, then what lies below it is deleted.
+/// Decides which remote segments a leader deletes. It first raises the log start offset, and then deletes what lies
+/// below.
 public final class TierExpiry {
-    /// Deleted in one step, which costs two writes to the metadata however many there are.
+    /// The most segments that are deleted in one step. A step costs two metadata writes, however many it deletes.
     public static final int SEGMENTS_MAX = 64;
 
     private TierExpiry() {}

@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.wire.Uuid;
 
-/// Which remote segment serves which offsets of one replica. Immutable.
+/// Maps one replica's offsets to the remote segments that serve them. Immutable.
 ///
-/// A copied segment counts as far as its epochs are those of the replica's own history: beyond, it holds what an
-/// unclean election has taken back. Where segments overlap, because replicas close theirs at different offsets or
-/// because one is the other compacted, the one whose copy began later counts.
+/// A segment is used only as far as its leader epochs match the replica's. Beyond that, it has records that an unclean
+/// election has truncated. Segments overlap if replicas roll at different offsets, or after compaction, and then the
+/// one whose upload began later wins.
 public final class TierMap {
     private final List<RemoteSegment> copied;
 
@@ -58,9 +58,9 @@ public final class TierMap {
         return copied;
     }
 
-    /// The map of the same history after the catalog has changed. Nearly always segments were copied after all others,
-    /// or the oldest have expired, or superseded ones were deleted. None of that uncovers anything, so what is known is
-    /// not worked out again.
+    /// Returns the map after a change of the catalog, for the same epoch history. Usually segments were only added, or
+    /// the oldest or superseded ones were deleted. That exposes no overlapped segment, so the map is updated
+    /// incrementally.
     public TierMap updated(Collection<RemoteSegment> segments, NavigableMap<Long, Integer> history) {
         List<RemoteSegment> now = copied(segments);
         var gone = new HashSet<Uuid>();
@@ -185,7 +185,7 @@ public final class TierMap {
         return pieces.isEmpty() ? 0 : pieces.getLast().to;
     }
 
-    /// Copied segments of which later ones have everything.
+    /// Returns the uploaded segments whose offsets are all served by newer ones.
     public List<RemoteSegment> superseded() {
         return superseded;
     }

@@ -26,7 +26,7 @@ public final class TierReader {
     private final SegmentObjects objects;
     private final int runBytes;
 
-    /// What a log that begins behind a remote segment has to know.
+    /// The leader epochs and the producer snapshot that a log needs to start after a remote segment.
     public record Past(NavigableMap<Long, Integer> history, ByteBuffer producers) {}
 
     /// @param runBytes about so many are read at once
@@ -91,8 +91,8 @@ public final class TierReader {
         return bookmark == null ? -1 : bookmark.position() + bookmark.fetched().limit();
     }
 
-    /// Aborted transactions that overlap `[from, to)`, in the order of their markers. These may stand in any later
-    /// segment, up to the first abort at which all below `to` was decided.
+    /// Returns the aborted transactions that overlap `[from, to)`, in the order of their markers. A marker may be in
+    /// any later segment, so the search goes on until an entry's last stable offset reaches `to`.
     List<AbortedTransaction> aborted(TierMap map, long from, long to, List<AbortedTransaction> localAborts) {
         var byMarker = new TreeMap<Long, AbortedTransaction>();
         boolean isDecided = false;
@@ -136,9 +136,9 @@ public final class TierReader {
                 SegmentIndexes.producers(objects.index(segment, Index.PRODUCERS)));
     }
 
-    /// Shows the batches of `piece` from `offset` on while `goesOn` says so.
+    /// Passes the batches of `piece` from `offset` on to `goesOn`, until that returns false.
     ///
-    /// @return false if it said no
+    /// @return whether all batches were accepted
     boolean each(Piece piece, long offset, Predicate<Batch> goesOn) {
         var walk = new Walk(piece, offset, runBytes);
         for (ByteBuffer batches = walk.next(); batches != null; batches = walk.next()) {
@@ -197,7 +197,7 @@ public final class TierReader {
             }
         }
 
-        /// Holds at least one whole batch.
+        /// Downloads until the returned buffer holds at least one whole batch.
         private ByteBuffer window() {
             ByteBuffer window = fetched;
             while (true) {
@@ -218,7 +218,7 @@ public final class TierReader {
             for (var all = new Batches().over(window); all.next(); end = all.position()) {
                 Batch batch = all.batch();
                 if (batch.baseOffset() < next || batch.nextOffset() > segment.end() || !batch.isIntact()) {
-                    // What is good before it is served first.
+                    // The intact batches before the corrupt one are served first.
                     if (start >= 0) break;
                     throw new Malformed("a batch failed verification");
                 }

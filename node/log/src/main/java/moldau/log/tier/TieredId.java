@@ -2,15 +2,15 @@ package moldau.log.tier;
 
 import moldau.wire.Uuid;
 
-/// A partition as the tier knows it: a topic of the same name that is made later is another.
+/// Identifies a partition in remote storage. The topic id tells a recreated topic from its predecessor.
 public record TieredId(String topic, Uuid topicId, int partition) {
-    /// Where its objects lie, behind the prefix.
+    /// Returns the folder of the partition's objects, without the configured key prefix.
     public String folder() {
         return topic + "-" + topicId + "/" + partition + "/";
     }
 
-    /// Which partition of `__remote_log_metadata` speaks of it. Apache Kafka's brokers reckon the same: MurmurHash2 of
-    /// the four bytes of a hash of id and number.
+    /// Returns the partition of `__remote_log_metadata` that holds this partition's records. As in Apache Kafka, it is
+    /// the MurmurHash2 of the four bytes of a hash of the topic id and the partition number.
     public int metadataPartition(int count) {
         int hash = 31 * (31 * (31 + Long.hashCode(topicId.low())) + Long.hashCode(topicId.high())) + partition;
         int factor = 0x5bd1e995;

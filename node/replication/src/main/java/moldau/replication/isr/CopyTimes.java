@@ -1,10 +1,10 @@
 package moldau.replication.isr;
 
-/// Compares how long the replicas of one partition take to store the writes that somebody waits for.
+/// Compares how long the replicas of one partition take to store the writes that clients wait for.
 ///
-/// A replica is late only beside an in-sync follower that is much quicker. If all are slow, the cause is the load or
-/// the leader. It is taken for the leader if no follower even fetches, because busy followers do. One
-/// that may still be receiving a large response cannot fetch yet, and is not silent.
+/// A replica counts as slow only if an in-sync follower is much quicker. If all are slow, the cause is the load or the
+/// leader. The leader is blamed if no follower even fetches, because busy followers do. A follower that may still be
+/// receiving a large response cannot fetch yet, and does not count as silent.
 public final class CopyTimes {
     /// A follower that has not fetched in this epoch may still be opening its log, and gets so many times as long.
     private static final int NEWCOMER_TIMES = 10;

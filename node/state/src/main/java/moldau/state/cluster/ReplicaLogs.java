@@ -44,7 +44,8 @@ record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker,
         return doEpochsDecide ? Integer.compare(epoch, otherEpoch) : Long.compare(end, otherEnd);
     }
 
-    /// Where the log ends without the uncommitted records in whose place the last leader or a committed log has others.
+    /// Returns the log's end offset, or the offset at which its unconfirmed records diverge from the last leader's or
+    /// from committed ones.
     private long validEnd(int broker) {
         long end = endOffset(broker);
         for (int other : byBroker.keySet()) {
