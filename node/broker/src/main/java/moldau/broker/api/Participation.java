@@ -46,7 +46,7 @@ public final class Participation {
     private final Brokers brokers;
     private final Patience patience;
     private final BooleanSupplier isInTouch;
-    private final ArrayList<Asking> asking = new ArrayList<>();
+    private final ArrayList<Verification> pending = new ArrayList<>();
 
     /// @param isVerifying whether older producers' partitions are verified
     /// @param pauseMsMax the longest backoff between retries after CONCURRENT_TRANSACTIONS
@@ -72,7 +72,7 @@ public final class Participation {
     }
 
     /// A pending request to the transaction coordinator. If a bug fails it, the waiting writes get a retriable error.
-    private final class Asking implements Requester {
+    private final class Verification implements Requester {
         final Partition partition;
         final Writer writer;
         /// The callbacks of the waiting writes. Later writes of the same producer queue here to keep their order.
@@ -83,7 +83,7 @@ public final class Participation {
         /// The producer's transaction ended here while the coordinator was asked.
         boolean ended;
 
-        Asking(Partition partition, Writer writer, long beganNanos, long deadlineNanos) {
+        Verification(Partition partition, Writer writer, long beganNanos, long deadlineNanos) {
             this.beganNanos = beganNanos;
             this.partition = partition;
             this.writer = writer;
@@ -120,7 +120,7 @@ public final class Participation {
     /// marker, and an older producer begins its next transaction with the same epoch.
     boolean continues(Partition partition, long producerId, short epoch) {
         if (!partition.log().producers().hasOpenTransaction(producerId, epoch)) return false;
-        for (Asking each : asking) {
+        for (Verification each : pending) {
             if (each.partition == partition && each.writer.producerId() == producerId) return false;
         }
         return isInTouch.getAsBoolean();
@@ -136,7 +136,7 @@ public final class Participation {
             verdict.is(Errors.NONE);
             return;
         }
-        for (Asking each : asking) {
+        for (Verification each : pending) {
             // A request this old has lost its response, because a bug has stopped the coordinator.
             if (shard.clock().nowNanos() - each.deadlineNanos > LOST_NANOS) {
                 shard.loop().atTurnEnd(each.task(() -> conclude(each, Errors.COORDINATOR_NOT_AVAILABLE)));
@@ -146,9 +146,9 @@ public final class Participation {
             return;
         }
         long now = shard.clock().nowNanos();
-        var asked = new Asking(partition, writer, now, now + patience.wholeMsMax() * 1_000_000L);
+        var asked = new Verification(partition, writer, now, now + patience.wholeMsMax() * 1_000_000L);
         asked.verdicts.add(verdict);
-        asking.add(asked);
+        pending.add(asked);
         asked.run(() -> ask(asked));
     }
 
@@ -156,14 +156,14 @@ public final class Participation {
     ///
     /// @param epoch the marker's epoch, which since KIP-890 is that of the producer's next transaction
     void ended(Partition partition, long producerId, short epoch) {
-        for (Asking each : asking) {
+        for (Verification each : pending) {
             Writer writer = each.writer;
             boolean late = writer.add() ? writer.epoch() < epoch : writer.epoch() <= epoch;
             if (late && each.partition == partition && writer.producerId() == producerId) each.ended = true;
         }
     }
 
-    private void ask(Asking asked) {
+    private void ask(Verification asked) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.TRANSACTIONS);
         if (topic == null) {
             heard(asked, Errors.COORDINATOR_NOT_AVAILABLE);
@@ -199,7 +199,7 @@ public final class Participation {
         return answer.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode();
     }
 
-    private void heard(Asking asked, short error) {
+    private void heard(Verification asked, short error) {
         long now = shard.clock().nowNanos();
         if (error == Errors.CONCURRENT_TRANSACTIONS && now + asked.pauseNanos < asked.deadlineNanos) {
             shard.loop().at(now + asked.pauseNanos, asked.task(() -> ask(asked)));
@@ -210,8 +210,8 @@ public final class Participation {
         shard.loop().atTurnEnd(asked.task(() -> conclude(asked, error)));
     }
 
-    private void conclude(Asking asked, short error) {
-        asking.remove(asked);
+    private void conclude(Verification asked, short error) {
+        pending.remove(asked);
         short verdict = error == Errors.NONE && asked.ended ? Errors.TRANSACTION_ABORTABLE : error;
         times.add(shard.clock().nowNanos() - asked.beganNanos);
         if (verdict != Errors.NONE) failures.one();

@@ -48,8 +48,8 @@ public final class MarkerSender {
     private final Requester requester;
     private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
     /// The transactions whose markers are being sent, by transactional id.
-    private final Map<String, Telling> open = new LinkedHashMap<>();
-    private final TreeMap<Integer, Lane> lanes = new TreeMap<>();
+    private final Map<String, PendingMarkers> open = new LinkedHashMap<>();
+    private final TreeMap<Integer, BrokerQueue> queues = new TreeMap<>();
     private boolean looking;
     /// Whether the next pass also retries the transactions whose markers were sent before.
     private boolean all;
@@ -64,7 +64,7 @@ public final class MarkerSender {
     }
 
     /// One transaction and the partitions that have not confirmed its end.
-    private final class Telling {
+    private final class PendingMarkers {
         final Hosted<TransactionRecord, TransactionCoordinator> of;
         final Prepared transaction;
         final TreeSet<TopicPartition> missing = new TreeSet<>();
@@ -76,7 +76,7 @@ public final class MarkerSender {
         final Map<String, Uuid> topicIds = new TreeMap<>();
         boolean completing;
 
-        Telling(Hosted<TransactionRecord, TransactionCoordinator> of, Prepared transaction) {
+        PendingMarkers(Hosted<TransactionRecord, TransactionCoordinator> of, Prepared transaction) {
             this.of = of;
             this.transaction = transaction;
             for (var topic : transaction.participants()) {
@@ -92,31 +92,31 @@ public final class MarkerSender {
     }
 
     /// The markers that are queued for one broker.
-    private final class Lane {
+    private final class BrokerQueue {
         private final int broker;
-        private LinkedHashMap<Telling, TreeSet<TopicPartition>> waiting = new LinkedHashMap<>();
+        private LinkedHashMap<PendingMarkers, TreeSet<TopicPartition>> waiting = new LinkedHashMap<>();
         /// Null unless a request is under way.
-        private Map<Telling, TreeSet<TopicPartition>> sent;
+        private Map<PendingMarkers, TreeSet<TopicPartition>> sent;
         private Loop.Timer timeout;
 
-        Lane(int broker) {
+        BrokerQueue(int broker) {
             this.broker = broker;
         }
 
-        void add(Telling telling, TopicPartition partition) {
-            telling.underWay.add(partition);
-            waiting.computeIfAbsent(telling, _ -> new TreeSet<>()).add(partition);
+        void add(PendingMarkers pending, TopicPartition partition) {
+            pending.underWay.add(partition);
+            waiting.computeIfAbsent(pending, _ -> new TreeSet<>()).add(partition);
         }
 
         void flush() {
             if (sent != null || waiting.isEmpty()) return;
-            var now = new LinkedHashMap<Telling, TreeSet<TopicPartition>>();
+            var now = new LinkedHashMap<PendingMarkers, TreeSet<TopicPartition>>();
             while (!waiting.isEmpty() && now.size() < MARKERS_MAX) {
                 var first = waiting.pollFirstEntry();
                 now.put(first.getKey(), first.getValue());
             }
             var markers = new ArrayList<Marker>(now.size());
-            now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions, telling))));
+            now.forEach((pending, partitions) -> markers.add(pending.marker(byTopic(partitions, pending))));
             sent = now;
             timeout = shard.loop().at(shard.clock().nanosIn(ANSWER_MS_MAX), job.task(() -> answered(now, null)));
             // The response may arrive during a coordinator's own append. Handling it calls the coordinator, so it is
@@ -125,19 +125,19 @@ public final class MarkerSender {
                     answer -> shard.loop().atTurnEnd(job.task(() -> answered(now, answer))));
         }
 
-        private void answered(Map<Telling, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
+        private void answered(Map<PendingMarkers, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
             if (asked != sent) return;
             sent = null;
             timeout.cancel();
             if (answer != null) heard(asked, answer);
-            asked.forEach((telling, partitions) -> telling.underWay.removeAll(partitions));
+            asked.forEach((pending, partitions) -> pending.underWay.removeAll(partitions));
             asked.keySet().forEach(MarkerSender.this::goOn);
             flush();
         }
 
-        private void heard(Map<Telling, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
+        private void heard(Map<PendingMarkers, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
             for (var marker : answer.markers()) {
-                for (Telling each : asked.keySet()) {
+                for (PendingMarkers each : asked.keySet()) {
                     if (each.transaction.value().producerId() != marker.producerId()) continue;
                     for (var topic : marker.topics()) {
                         for (var partition : topic.partitions()) {
@@ -163,8 +163,8 @@ public final class MarkerSender {
     /// again.
     private void forget() {
         open.clear();
-        for (Lane each : lanes.values()) each.sent = null;
-        lanes.clear();
+        for (BrokerQueue each : queues.values()) each.sent = null;
+        queues.clear();
         missed.forgetRequest();
     }
 
@@ -174,14 +174,15 @@ public final class MarkerSender {
         return error == Errors.NONE || error == Errors.INVALID_PRODUCER_EPOCH;
     }
 
-    private static List<WriteTxnMarkersRequest.Topic> byTopic(TreeSet<TopicPartition> partitions, Telling telling) {
+    private static List<WriteTxnMarkersRequest.Topic> byTopic(
+            TreeSet<TopicPartition> partitions, PendingMarkers pending) {
         var byTopic = new TreeMap<String, List<Integer>>();
         for (TopicPartition each : partitions) {
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
         }
         var topics = new ArrayList<WriteTxnMarkersRequest.Topic>(byTopic.size());
         byTopic.forEach((topic, of) ->
-                topics.add(new WriteTxnMarkersRequest.Topic(topic, of, telling.topicIds.get(topic))));
+                topics.add(new WriteTxnMarkersRequest.Topic(topic, of, pending.topicIds.get(topic))));
         return topics;
     }
 
@@ -212,49 +213,53 @@ public final class MarkerSender {
         if (job.isPaused()) return;
         followed.removeIf(Hosted::isEnded);
         open.values().removeIf(each -> each.of.isEnded());
-        if (all) for (Telling each : List.copyOf(open.values())) send(each);
+        if (all) for (PendingMarkers each : List.copyOf(open.values())) send(each);
         all = false;
         for (var hosted : followed) {
             if (hosted.isActive()) begin(hosted);
         }
-        lanes.values().forEach(Lane::flush);
+        queues.values().forEach(BrokerQueue::flush);
     }
 
     private void begin(Hosted<TransactionRecord, TransactionCoordinator> hosted) {
         long committedEnd = hosted.committedEnd();
-        var begun = new ArrayList<Telling>();
+        var begun = new ArrayList<PendingMarkers>();
         for (Prepared each : hosted.machine().prepared()) {
             if (each.offset() >= committedEnd) break;
-            Telling known = open.get(each.transactionalId());
+            PendingMarkers known = open.get(each.transactionalId());
             if (known != null && known.transaction == each) continue;
-            var telling = new Telling(hosted, each);
-            open.put(each.transactionalId(), telling);
-            begun.add(telling);
+            var pending = new PendingMarkers(hosted, each);
+            open.put(each.transactionalId(), pending);
+            begun.add(pending);
         }
         begun.forEach(this::send);
     }
 
-    private void send(Telling telling) {
-        if (!missed.areStored(telling.transaction)) {
+    private void send(PendingMarkers pending) {
+        if (!missed.areStored(pending.transaction)) {
             lookLater();
             return;
         }
-        for (TopicPartition each : List.copyOf(telling.missing)) {
-            if (telling.underWay.contains(each)) continue;
+        for (TopicPartition each : List.copyOf(pending.missing)) {
+            if (pending.underWay.contains(each)) continue;
             TopicImage topic = shard.image().topic(each.topic());
             PartitionImage partition = topic == null ? null : topic.partition(each.partition());
-            if (partition != null) telling.topicIds.put(topic.name(), topic.id());
+            if (partition != null) pending.topicIds.put(topic.name(), topic.id());
             // The topic is deleted. If it comes back, its leaders find the stored outcome.
-            if (partition == null) telling.missing.remove(each);
-            else if (partition.hasLeader()) lanes.computeIfAbsent(partition.leader(), Lane::new).add(telling, each);
-            else lookLater();
+            if (partition == null) {
+                pending.missing.remove(each);
+            } else if (partition.hasLeader()) {
+                queues.computeIfAbsent(partition.leader(), BrokerQueue::new).add(pending, each);
+            } else {
+                lookLater();
+            }
         }
-        if (telling.missing.isEmpty()) complete(telling);
+        if (pending.missing.isEmpty()) complete(pending);
     }
 
-    private void goOn(Telling telling) {
-        if (telling.missing.isEmpty()) complete(telling);
-        else if (telling.underWay.isEmpty()) lookLater();
+    private void goOn(PendingMarkers pending) {
+        if (pending.missing.isEmpty()) complete(pending);
+        else if (pending.underWay.isEmpty()) lookLater();
     }
 
     private void lookLater() {
@@ -266,23 +271,23 @@ public final class MarkerSender {
         });
     }
 
-    private void complete(Telling telling) {
-        if (telling.completing || telling.of.isEnded()) return;
-        telling.completing = true;
-        telling.of.ask(new Reply<Boolean>() {
+    private void complete(PendingMarkers pending) {
+        if (pending.completing || pending.of.isEnded()) return;
+        pending.completing = true;
+        pending.of.ask(new Reply<Boolean>() {
             @Override
             public void answer(Boolean news) {
-                open.remove(telling.transaction.transactionalId(), telling);
+                open.remove(pending.transaction.transactionalId(), pending);
             }
 
             @Override
             public void refused(Refusal why) {
-                telling.completing = false;
+                pending.completing = false;
                 lookLater();
             }
         }, machine -> _ -> {
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
-            return machine.completed(telling.transaction);
+            return machine.completed(pending.transaction);
         });
     }
 }

@@ -133,7 +133,7 @@ public final class TransactionCoordinators implements Component {
 
     /// @return null if all partitions exist, as far as this shard knows
     public AddPartitionsToTxnResponse.Transaction refusalOfUnknown(AddPartitionsToTxnRequest.Transaction asked) {
-        return Unknown.refusal(asked, shard.image());
+        return AddPartitionsCheck.refusal(asked, shard.image());
     }
 
     private <A> void ask(int partition, Reply<A> reply, Question<A> question, long freshId) {

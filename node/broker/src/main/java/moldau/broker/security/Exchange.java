@@ -194,14 +194,14 @@ interface Exchange {
         String nonce();
 
         /// Returns a delegation token's credential (KIP-48), or null if the token cannot be used.
-        ByTheirToken ofToken(ScramMechanism mechanism, String id);
+        TokenCredential ofToken(ScramMechanism mechanism, String id);
     }
 
     /// A valid delegation token.
     ///
     /// @param scram a credential whose password is the token's HMAC
     /// @param owner the user whom the token authenticates
-    record ByTheirToken(Scram scram, String owner, long lifetimeMs) {}
+    record TokenCredential(Scram scram, String owner, long lifetimeMs) {}
 
     /// SCRAM (RFC 5802). The password never comes here.
     final class ByScram implements Exchange {
@@ -210,7 +210,7 @@ interface Exchange {
         private String user = "";
         private Scram known;
         /// Null unless the client authenticates with a delegation token.
-        private ByTheirToken token;
+        private TokenCredential token;
         private String nonce;
         /// The client's GS2 header, and (in `before`) the first two messages, which the proof covers.
         private String header;

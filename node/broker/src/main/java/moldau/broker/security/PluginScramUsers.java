@@ -19,7 +19,7 @@ record PluginScramUsers(LoginHandler handler, ScramUsers builtIn) implements Exc
     }
 
     @Override
-    public Exchange.ByTheirToken ofToken(ScramMechanism mechanism, String id) {
+    public Exchange.TokenCredential ofToken(ScramMechanism mechanism, String id) {
         return null;
     }
 }

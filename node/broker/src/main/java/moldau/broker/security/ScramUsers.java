@@ -62,7 +62,7 @@ final class ScramUsers implements Exchange.Users {
 
     /// Caches each token's credential, because password hashing is slow by design.
     @Override
-    public Exchange.ByTheirToken ofToken(ScramMechanism mechanism, String id) {
+    public Exchange.TokenCredential ofToken(ScramMechanism mechanism, String id) {
         DelegationToken token = tokens.areOff() ? null : image.tokens().get(id);
         long leftMs = token == null ? 0 : token.expirationMs() - clock.wallMs();
         if (leftMs <= 0) return null;
@@ -74,7 +74,7 @@ final class ScramUsers implements Exchange.Users {
             return new Scram(salt, mechanism.storedKey(salted), mechanism.serverKey(salted),
                     ScramMechanism.ITERATIONS_MIN);
         });
-        return new Exchange.ByTheirToken(scram, Tokens.name(token.owner()), leftMs);
+        return new Exchange.TokenCredential(scram, Tokens.name(token.owner()), leftMs);
     }
 
     @Override

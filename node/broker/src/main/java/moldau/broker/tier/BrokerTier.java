@@ -39,7 +39,7 @@ public final class BrokerTier {
     final TierRate copyRate;
     final TierRate fetchRate;
     final int runBytes;
-    final RunRoom runRoom;
+    final RemoteCacheBudget cacheBudget;
     final CatalogPost catalogPost;
 
     /// Reads and searches that wait for a thread or have one.
@@ -74,7 +74,7 @@ public final class BrokerTier {
         // A chunk that is compressed or encrypted can only be read whole.
         boolean isPlain = !form.compresses() && form.keyId() == null;
         this.runBytes = isPlain ? blockBytes : Math.max(blockBytes, form.chunkBytes());
-        this.runRoom = new RunRoom(cacheBytes / 2, runBytes, world.loops().count());
+        this.cacheBudget = new RemoteCacheBudget(cacheBytes / 2, runBytes, world.loops().count());
         this.objects = new SegmentObjects(store, form, cacheBytes / 2);
         this.reader = new TierReader(objects, blockBytes);
         this.copiers = threads(world, "copy", TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE);
@@ -149,7 +149,7 @@ public final class BrokerTier {
 
     /// The partitions of earlier topics whose segments an empty one takes over (`moldau.remote.restore`). A topic that
     /// was restored before lies in several folders.
-    List<TieredId> forebears(TieredId of) {
+    List<TieredId> restoreSources(TieredId of) {
         var all = new ArrayList<TieredId>();
         for (String folder : settings.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {
             int hyphen = folder.length() - Uuid.ZERO.toString().length() - 1;

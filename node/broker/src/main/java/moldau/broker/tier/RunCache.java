@@ -16,9 +16,9 @@ import moldau.log.tier.TierMap;
 /// One event loop's cache of runs, which are batches downloaded together from remote storage. Fetches read only from
 /// here. A miss is downloaded on the reader threads, and a sequential consumer's next run is prefetched.
 ///
-/// All loops share one [RunRoom], and pending downloads count against it. A run that was not read to its end is evicted
-/// only after a while. So however many consumers there are, memory is bounded and some of them advance. [RunSize] keeps
-/// slow consumers from having the same bytes downloaded again and again.
+/// All loops share one [RemoteCacheBudget], and pending downloads count against it. A run that was not read to its end
+/// is evicted only after a while. So however many consumers there are, memory is bounded and some of them advance.
+/// [RunSize] keeps slow consumers from having the same bytes downloaded again and again.
 final class RunCache {
     static final long UNREAD_KEPT_MS = 2_000;
 
@@ -28,7 +28,7 @@ final class RunCache {
 
     private final ShardTier all;
     private final BrokerTier tier;
-    private final RunRoom room;
+    private final RemoteCacheBudget room;
     private final int loop;
     private final Map<TieredPartition, Runs> partitions = new HashMap<>();
 
@@ -79,7 +79,7 @@ final class RunCache {
     RunCache(ShardTier all) {
         this.all = all;
         this.tier = all.tier;
-        this.room = tier.runRoom;
+        this.room = tier.cacheBudget;
         this.loop = all.shard.loop().index();
     }
 

@@ -46,12 +46,12 @@ final class TierSurvey {
         for (RemoteSegment each : tiered.catalog().segments(tiered.id)) {
             if (each.state() != RemoteSegment.State.COPYING) known.add(each.id());
         }
-        List<TieredId> forebears = forebears();
+        List<TieredId> restoreSources = restoreSources();
         var found = new ArrayList<RemoteSegment>();
         var inherited = new ArrayList<RemoteSegment>();
         all.tier.followers.run(null, () -> {
             found.addAll(all.tier.objects.find(tiered.id, known::contains));
-            for (TieredId each : forebears) inherited.addAll(all.tier.objects.find(each, known::contains));
+            for (TieredId each : restoreSources) inherited.addAll(all.tier.objects.find(each, known::contains));
             inherited.sort(Comparator.comparingLong(RemoteSegment::begunMs));
         }, all.shard.loop(), tiered.job.done(failure -> {
             if (failure != null) all.steps.warn("list", tiered.id, failure);
@@ -85,8 +85,9 @@ final class TierSurvey {
     }
 
     /// Returns the earlier topics to restore from, except those that still exist and thus own their segments.
-    private List<TieredId> forebears() {
-        return all.tier.forebears(tiered.id).stream().filter(each -> all.shard.image().topic(each.topicId()) == null)
+    private List<TieredId> restoreSources() {
+        return all.tier.restoreSources(tiered.id).stream()
+                .filter(each -> all.shard.image().topic(each.topicId()) == null)
                 .toList();
     }
 

@@ -96,7 +96,7 @@ final class TieredPartition implements Tier {
     public boolean mayLead(int epoch) {
         Log log = partition.log();
         boolean isDoubtful = log.endOffset() == 0 && log.settings().tiering().isOn()
-                && (epoch > 0 || !all.tier.forebears(id).isEmpty());
+                && (epoch > 0 || !all.tier.restoreSources(id).isEmpty());
         boolean isCleared = leader != null && leader.isCurrent() && partition.knownEpoch() == epoch
                 && leader.hasSurveyed();
         isHeldBack = isDoubtful && !isCleared;
@@ -106,7 +106,7 @@ final class TieredPartition implements Tier {
     /// A restore from another cluster's remote storage can end before a transaction's marker. Nobody knows its outcome,
     /// so a new leader aborts it before it takes any record.
     void abortRestoredTransactions() {
-        if (all.tier.forebears(id).isEmpty() || !partition.log().producers().hasForeignTransactions()) return;
+        if (all.tier.restoreSources(id).isEmpty() || !partition.log().producers().hasForeignTransactions()) return;
         List<Producers.State> aborted = ForeignProducers.forget(partition);
         if (aborted == null) {
             all.shard.reopen(partition, "its disk is too full to abort the restored transactions");

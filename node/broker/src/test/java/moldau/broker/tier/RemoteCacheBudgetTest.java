@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class RunRoomTest {
+class RemoteCacheBudgetTest {
     private static final int RUN = 100;
 
-    private final RunRoom room = new RunRoom(8 * RUN, RUN, 32);
+    private final RemoteCacheBudget room = new RemoteCacheBudget(8 * RUN, RUN, 32);
 
     private int takeAll(int loop, boolean isAhead) {
         int taken = 0;
@@ -48,12 +48,12 @@ class RunRoomTest {
         assertFalse(room.take(1, false, 0));
         room.add(0, -RUN);
 
-        assertTrue(room.take(0, false, RunRoom.WISH_KEPT_MS + 1));
+        assertTrue(room.take(0, false, RemoteCacheBudget.WISH_KEPT_MS + 1));
     }
 
     @Test
     void loopsTakeTurnsWithARunThatIsLargerThanTheRoom() {
-        var tiny = new RunRoom(RUN / 2, RUN, 2);
+        var tiny = new RemoteCacheBudget(RUN / 2, RUN, 2);
         assertTrue(tiny.take(0, false, 0));
         assertFalse(tiny.take(1, false, 0));
 

@@ -2,7 +2,7 @@ package moldau.broker.tier;
 
 /// The memory of the [RunCache]s of all event loops. One loop can use all of it while the others need none. When
 /// readers wait on several loops, the loop that holds least comes first. For all threads.
-final class RunRoom {
+final class RemoteCacheBudget {
     /// A loop that was refused asks again at each tick. When it has not asked for so long, its readers have gone.
     static final long WISH_KEPT_MS = 300;
 
@@ -20,7 +20,7 @@ final class RunRoom {
         long ticket;
     }
 
-    RunRoom(long bytesMax, int runBytes, int loops) {
+    RemoteCacheBudget(long bytesMax, int runBytes, int loops) {
         this.bytesMax = bytesMax;
         this.runBytes = runBytes;
         this.shares = new Share[loops];

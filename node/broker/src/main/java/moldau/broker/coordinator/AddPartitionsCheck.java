@@ -10,8 +10,8 @@ import moldau.wire.message.AddPartitionsToTxnResponse;
 
 /// Refuses to add partitions to a transaction if one of them does not exist, or if its leader has missed the deletion
 /// of its topic. None of the partitions is added then.
-final class Unknown {
-    private Unknown() {}
+final class AddPartitionsCheck {
+    private AddPartitionsCheck() {}
 
     /// @return null if all of them may be added
     static AddPartitionsToTxnResponse.Transaction refusal(
