@@ -133,6 +133,8 @@ public final class Consume {
         // A read with an end looks complete, so it resets by itself and says what it has missed.
         boolean hasEnd = span.to() != null || given.has("--exit");
         reading.resetsByItself = hasEnd && !cluster.settings().containsKey(OFFSET_RESET);
+        // The settings file may be an application's, and a look at some records must not move that application's group.
+        if (!given.pairs("-X").containsKey("group.id")) settings.put("enable.auto.commit", "false");
         cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
         try (Consumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {

@@ -48,7 +48,7 @@ public final class Top {
 
     private static int look(Terminal terminal, ClusterClients cluster, int lines, boolean isJson, boolean isOnce) {
         cluster.prefer("auto.offset.reset", "earliest");
-        var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of()));
+        var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of("enable.auto.commit", "false")));
         outlook.next();
         try (Stopping stopping = Stopping.onSignal()) {
             while (!stopping.isAsked()) {
