@@ -1,6 +1,5 @@
 package moldau.cli.group;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,13 +11,9 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.cli.topic.Span;
-import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.status.OffsetPlan;
-import moldau.status.OffsetPlan.Target;
 
 /// `moldau group describe|members|reset|delete NAME`.
 public final class Group {
@@ -30,7 +25,7 @@ public final class Group {
         return switch (verb) {
             case "describe" -> describe(terminal, rest);
             case "members" -> GroupMembers.run(terminal, rest);
-            case "reset" -> reset(terminal, rest);
+            case "reset" -> GroupReset.run(terminal, rest);
             case "delete" -> delete(terminal, rest);
             case "list", "ls" -> GroupList.run(terminal, rest);
             default -> throw Failure.unknownVerb("moldau group", verb,
@@ -86,52 +81,6 @@ public final class Group {
                 .put("current", row.current()).put("end", row.end()).put("lag", row.lag())
                 .put("member", row.member() == null ? null : row.member().id())
                 .put("memberEpoch", row.member() == null ? GroupDescription.UNKNOWN : row.member().epoch()).end();
-    }
-
-    private static int reset(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar(
-                "moldau group reset NAME --to offset [--topic topic] [--dry-run | --yes]")
-                .value("--to", "offset", "the new offset: start, end, 42, -10, +5, @-1h or @2026-11-01")
-                .value("-t,--topic", "topic", "reset only this topic; can be repeated")
-                .flag("--dry-run", "show what would change, and change nothing")
-                .flag("-y,--yes", "do not ask for confirmation"), words);
-        if (given == null) return Exit.OK;
-        String name = given.onlyWord("the name of a group");
-        if (!given.has("--to")) throw given.grammar().misused("--to is required");
-        Span span = Span.parse(given.get("--to", ""), System.currentTimeMillis(), given.grammar());
-        if (span.to() != null) throw given.grammar().misused("--to takes one offset or time, not a range");
-        return Session.run(terminal, given, null, cluster -> reset(terminal, given, cluster, name, span));
-    }
-
-    private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span span) {
-        Admin admin = cluster.admin();
-        OffsetPlan plan = OffsetPlan.of(admin, name);
-        Map<TopicPartition, Long> now = plan.current();
-        var partitions = new ArrayList<TopicPartition>();
-        for (String topic : given.all("--topic")) partitions.addAll(admin.partitions(topic));
-        if (partitions.isEmpty()) partitions.addAll(now.keySet());
-        if (partitions.isEmpty()) {
-            if (!plan.isShared()) admin.groups().describe(name);
-            throw given.grammar().misused("group '" + name + "' has no committed offsets: name a topic with --topic");
-        }
-        Map<TopicPartition, Long> then = plan.move(partitions, target(span.from())).planned();
-        var table = new Table("TOPIC", "PARTITION", "CURRENT", "NEW");
-        then.forEach((each, offset) -> table.row(each.topic(), each.partition(),
-                now.containsKey(each) ? now.get(each) : "-", offset));
-        table.print(terminal.out());
-        if (given.has("--dry-run")) return Exit.OK;
-        if (!Session.isConfirmed(terminal, given, "This will set these offsets of group " + name)) return Exit.FAILED;
-        plan.apply();
-        return Exit.OK;
-    }
-
-    private static Target target(Span.Point point) {
-        return switch (point) {
-            case Span.Point.Start(long plus) -> new Target.AfterStart(plus);
-            case Span.Point.End(long minus) -> new Target.BeforeEnd(minus);
-            case Span.Point.At(long offset) -> new Target.Offset(offset);
-            case Span.Point.Time(long ms) -> new Target.Time(ms);
-        };
     }
 
     private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {
