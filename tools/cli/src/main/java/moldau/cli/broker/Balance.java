@@ -2,6 +2,7 @@ package moldau.cli.broker;
 
 import java.util.List;
 import java.util.Set;
+import moldau.balance.ReplicationDefaults;
 import moldau.balance.plan.BalancePlan;
 import moldau.cli.local.NewNode;
 import moldau.cli.options.Arguments;
@@ -10,14 +11,10 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.client.net.Links;
 
 /// `moldau balance --plan|--apply`: pursues all goals of the planner once. With `--replicas`, partitions that have
 /// fewer replicas get more first, as after a cluster has grown.
 public final class Balance {
-    /// The broker that is asked may hear of the last move a little after the controller.
-    private static final long HEARSAY_MS_MAX = 5_000;
-
     private Balance() {}
 
     public static int run(Terminal terminal, List<String> words) {
@@ -51,8 +48,8 @@ public final class Balance {
             terminal.out().println("the drained brokers " + drained + " may get replicas again");
         }
         for (String each : plan.obstaclesInWords()) terminal.err().println("warning " + each);
-        boolean raises = replicas > 0
-                && showDefaults(terminal, ReplicationDefaults.of(cluster), Math.min(replicas, plan.loads().size()));
+        boolean raises = replicas > 0 && showDefaults(
+                terminal, ReplicationDefaults.of(cluster.admin()), Math.min(replicas, plan.loads().size()));
         if (!given.has("--apply") || plan.moves().isEmpty() && !raises) return Exit.OK;
         if (!Session.isConfirmed(terminal, given, plan.moves().isEmpty() ? "This will change the setting."
                 : "This will move these replicas.")) {
@@ -73,16 +70,13 @@ public final class Balance {
             terminal.err().println("warning new topics will still get replication factor " + defaults.replicas()
                     + ": raise default.replication.factor and offsets.topic.replication.factor on every node");
         }
-        if (!defaults.isInSyncLow() || replicas < NewNode.REPLICAS) return false;
+        if (!defaults.isInSyncRaisedWith(replicas)) return false;
         terminal.out().println("the cluster's min.insync.replicas will be set to " + NewNode.IN_SYNC);
         return true;
     }
 
     private static void raiseInSync(Terminal terminal, ClusterClients cluster) {
-        Links links = cluster.admin().links();
-        long deadlineMs = links.nowMs() + HEARSAY_MS_MAX;
-        while (!ReplicationDefaults.raiseInSync(cluster)) {
-            if (links.nowMs() < deadlineMs && links.pause()) continue;
+        if (!ReplicationDefaults.raiseInSyncAfterMoves(cluster.admin())) {
             throw Failure.of(Exit.FAILED, "M-2032 NOT_IN_SYNC",
                     "min.insync.replicas stays 1, because some partitions would reject writes with " + NewNode.IN_SYNC)
                     .hint("see which lag", "moldau cluster status")

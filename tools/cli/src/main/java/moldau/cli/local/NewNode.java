@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import moldau.balance.ReplicationDefaults;
 import moldau.base.fault.DiskFault;
 import moldau.broker.config.BalanceSettings;
 import moldau.broker.config.BrokerSettings;
@@ -39,8 +40,8 @@ public record NewNode(
         Path folder, int id, boolean votes, String host, int port, List<String> controllers, int brokers,
         boolean grows) {
     /// Of a topic, where there are brokers enough: one may fail, and two still have every record.
-    public static final int REPLICAS = 3;
-    public static final int IN_SYNC = 2;
+    public static final int REPLICAS = ReplicationDefaults.REPLICAS;
+    public static final int IN_SYNC = ReplicationDefaults.IN_SYNC;
     /// Beside the settings: of which cluster the node is, should its data be lost.
     public static final String CLUSTER_ID = "cluster-id";
     /// Beside the settings until the node has become a voter, which it asks for once: who leaves stays out.

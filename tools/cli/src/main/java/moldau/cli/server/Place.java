@@ -3,7 +3,7 @@ package moldau.cli.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
-import moldau.cli.broker.ReplicationDefaults;
+import moldau.balance.ReplicationDefaults;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -36,7 +36,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         var voters = quorum.partition().currentVoters();
         boolean votes = voters.size() < VOTERS && voters.stream().noneMatch(each -> each.replicaDirectoryId().isZero());
         return new Place(known.clusterId(), freeId(known, quorum), votes, controllers,
-                known.brokers().size() + 1, ReplicationDefaults.of(cluster).grows());
+                known.brokers().size() + 1, ReplicationDefaults.of(cluster.admin()).grows());
     }
 
     static List<String> controllers(Quorum.Status quorum) {

@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import moldau.cli.broker.ReplicationDefaults;
+import moldau.balance.ReplicationDefaults;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NewVoter;
 import moldau.cli.quorum.VoterAdmission;
@@ -73,8 +73,8 @@ final class QuorumEntry {
         var admission = new VoterAdmission(cluster.admin().quorum(), voter);
         admission.carryOut();
         // A cluster that has only now become one of three need not wait for `balance`, if no topic has fewer replicas.
-        if (!admission.replaces() && ReplicationDefaults.of(cluster).isInSyncLow()) {
-            ReplicationDefaults.raiseInSync(cluster);
+        if (!admission.replaces() && ReplicationDefaults.of(cluster.admin()).isInSyncLow()) {
+            ReplicationDefaults.raiseInSync(cluster.admin());
         }
         Files.deleteIfExists(wish);
     }

@@ -1,0 +1,80 @@
+package moldau.balance;
+
+import java.util.HashMap;
+import java.util.List;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.net.Links;
+import moldau.wire.message.MetadataResponse;
+
+/// How many copies a cluster gives what does not say. One that began with one node takes care of the replicas of new
+/// topics by itself; `min.insync.replicas` is raised for it here, when no partition would be held up by that.
+///
+/// @param grows `moldau.replication.fits.cluster`
+/// @param replicas `default.replication.factor`; -1 if it is not known
+/// @param inSync `min.insync.replicas`; -1 if it is not known
+public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
+    /// What a cluster that grows ends up with.
+    public static final int REPLICAS = 3;
+    public static final int IN_SYNC = 2;
+
+    /// The broker that is asked may hear of the last move a little after the controller.
+    private static final long HEARSAY_MS_MAX = 5_000;
+    private static final String GROWS_KEY = "moldau.replication.fits.cluster";
+    private static final String REPLICAS_KEY = "default.replication.factor";
+    private static final String IN_SYNC_KEY = "min.insync.replicas";
+    private static final ReplicationDefaults UNKNOWN = new ReplicationDefaults(false, -1, -1);
+
+    /// As the broker with the lowest id has them, which is the oldest where nodes joined one by one.
+    public static ReplicationDefaults of(Admin admin) {
+        var first = admin.links().metadata(List.of(), false).brokers().stream()
+                .mapToInt(MetadataResponse.Broker::nodeId).min();
+        if (first.isEmpty()) return UNKNOWN;
+        var values = new HashMap<String, String>();
+        try {
+            String broker = Integer.toString(first.getAsInt());
+            for (var each : admin.configs(Admin.BROKER, broker, List.of(GROWS_KEY, REPLICAS_KEY, IN_SYNC_KEY))) {
+                if (each.value() != null) values.put(each.name(), each.value().strip());
+            }
+        } catch (Refused notForUs) {
+            return UNKNOWN;
+        }
+        return new ReplicationDefaults(Boolean.parseBoolean(values.get(GROWS_KEY)),
+                Integer.parseInt(values.getOrDefault(REPLICAS_KEY, "-1")),
+                Integer.parseInt(values.getOrDefault(IN_SYNC_KEY, "-1")));
+    }
+
+    /// Whether the cluster is one that grows and still acknowledges what only one replica has.
+    public boolean isInSyncLow() {
+        return grows && inSync == 1;
+    }
+
+    /// Whether a balance that gives each partition this many replicas also raises `min.insync.replicas`.
+    public boolean isInSyncRaisedWith(int count) {
+        return isInSyncLow() && count >= REPLICAS;
+    }
+
+    /// As [#raiseInSync], right after replicas have moved.
+    public static boolean raiseInSyncAfterMoves(Admin admin) {
+        Links links = admin.links();
+        long deadlineMs = links.nowMs() + HEARSAY_MS_MAX;
+        while (!raiseInSync(admin)) {
+            if (links.nowMs() >= deadlineMs || !links.pause()) return false;
+        }
+        return true;
+    }
+
+    /// Raises `min.insync.replicas` of the cluster, if it has brokers enough and every partition has all its replicas.
+    ///
+    /// @return whether it did
+    public static boolean raiseInSync(Admin admin) {
+        MetadataResponse now = admin.links().metadata(null, false);
+        boolean isReady = now.brokers().size() >= REPLICAS
+                && now.topics().stream().flatMap(each -> each.partitions().stream()).allMatch(each ->
+                        each.replicaNodes().size() >= REPLICAS && each.isrNodes().size() >= IN_SYNC);
+        if (!isReady) return false;
+        admin.alterConfigs(Admin.BROKER, "",
+                List.of(new Admin.ConfigOp(IN_SYNC_KEY, Admin.ConfigOp.SET, Integer.toString(IN_SYNC))));
+        return true;
+    }
+}
