@@ -219,9 +219,9 @@ launch() {
   esac
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
-  # A query may read millions of records, so the optimizing compiler pays there as it does in a node.
+  # A query or a search may read millions of records, so the optimizing compiler pays there as it does in a node.
   if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
-  elif [ "${MOLDAU_ROLE:-}" != server ] && [ "${1:-}" != analytics ]; then args+=(-XX:TieredStopAtLevel=1); fi
+  elif [ "${MOLDAU_ROLE:-}" != server ] && [[ ! ${1:-} =~ ^(analytics|console)$ ]]; then args+=(-XX:TieredStopAtLevel=1); fi
   # Web analytics keeps its state stores on the heap.
   case ${1:-} in analytics) jvm_options 2g ;; sql) sql_options "$@" ;; *) jvm_options ;; esac
   find_cache "${1:-}"

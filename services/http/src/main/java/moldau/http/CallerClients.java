@@ -70,6 +70,11 @@ public final class CallerClients implements AutoCloseable {
         return known;
     }
 
+    /// Whether the connections use TLS or SASL.
+    public boolean isSecured() {
+        return !connection().getOrDefault("security.protocol", "PLAINTEXT").strip().equalsIgnoreCase("PLAINTEXT");
+    }
+
     /// Asks for nothing, to see whether one is let in. Blocks.
     ///
     /// @throws Refused if not
@@ -182,6 +187,8 @@ public final class CallerClients implements AutoCloseable {
     private Map<String, String> consumerSettings(Map<String, String> changes) {
         var more = new HashMap<>(changes);
         more.put("auto.offset.reset", "earliest");
+        // Looking at a topic must not bring it back after its deletion.
+        more.put("allow.auto.create.topics", "false");
         return settings(more);
     }
 

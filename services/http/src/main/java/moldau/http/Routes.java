@@ -83,6 +83,13 @@ public final class Routes {
         return routes.stream().map(each -> each.method + " " + String.join("/", each.parts)).toList();
     }
 
+    /// Whether the request is for a route of [#post].
+    ///
+    /// @throws Refusal if nobody here answers it
+    public boolean isChange(Call call) {
+        return find(call).route.isChange;
+    }
+
     /// Answers as the listener does, for who decides first whose routes these are. The caller is known by now, so a
     /// change gets its entry in the audit log.
     ///

@@ -65,7 +65,7 @@ class ArchitectureTest {
                     "http", "balance", "status", "history", "backup", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
-            entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay",
+            entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams", "replay", "console",
                     "registry", "http", "balance", "status", "history", "backup", "server", "analytics", "broker"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.

@@ -18,6 +18,7 @@ import moldau.cli.cluster.ClusterCommand;
 import moldau.cli.cluster.DemoCommand;
 import moldau.cli.connect.ConnectCommand;
 import moldau.cli.connect.ConnectScripts;
+import moldau.cli.console.ConsoleCommand;
 import moldau.cli.doctor.DoctorCommand;
 import moldau.cli.group.Group;
 import moldau.cli.group.GroupList;
@@ -84,6 +85,7 @@ final class Commands {
             "backup create ls verify",
             "restore",
             "rekey",
+            "console",
             "top",
             "history",
             "audit",
@@ -151,6 +153,7 @@ final class Commands {
             case "backup" -> BackupCommand.run(terminal, rest);
             case "restore" -> RestoreCommand.run(terminal, rest);
             case "rekey" -> RekeyCommand.run(terminal, rest);
+            case "console" -> ConsoleCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
             case "audit" -> AuditCommand.run(terminal, rest);

@@ -36,7 +36,7 @@ class HelpTest {
             "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker (drain|remove)|history)",
             "moldau audit",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
-            "moldau (analytics|connect)|connect-.*",
+            "moldau (analytics|connect|console)|connect-.*",
             "moldau (mirror .*|login)",
             "moldau (backup .*|restore|rekey|topic undelete)",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",

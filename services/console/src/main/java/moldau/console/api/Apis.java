@@ -1,6 +1,7 @@
 package moldau.console.api;
 
 import java.util.List;
+import java.util.Map;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
 
@@ -20,8 +21,21 @@ public final class Apis {
     /// @param pages beside the usual ones, such as `analytics`
     /// @param pulse of the node that has this console, as `memory` is
     public static Routes of(CallerClients cluster, String release, List<String> pages, Pulse pulse, NodeMemory memory) {
+        return of(cluster, release, pages, pulse, memory, Map.of());
+    }
+
+    /// For a console outside a node, which does not know the brokers' release.
+    ///
+    /// @param setup what the pages are told about how the console was started
+    public static Routes standalone(CallerClients cluster, Map<String, ?> setup) {
+        return of(cluster, "", List.of(), new Pulse(null, -1), NodeMemory.NONE, setup);
+    }
+
+    private static Routes of(CallerClients cluster, String release, List<String> pages, Pulse pulse, NodeMemory memory,
+            Map<String, ?> setup) {
         var routes = new Routes();
         var views = new Views(cluster, memory);
+        new HereApi(cluster, memory, setup).answerOn(routes);
         new ClusterApi(cluster, views, release, pages, memory).answerOn(routes);
         new HistoryApi(cluster, views, memory).answerOn(routes);
         var topics = new TopicApi(cluster, views);
@@ -33,6 +47,7 @@ public final class Apis {
         new TransactionApi(cluster, views).answerOn(routes);
         new MirrorApi(cluster, views).answerOn(routes);
         new ConnectApi(cluster, views).answerOn(routes);
+        new ConnectRestartApi(cluster).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
         new QuotaApi(cluster).answerOn(routes);
         var feeds = new FeedApi(cluster, routes);
@@ -40,7 +55,9 @@ public final class Apis {
         new ReplayApi(cluster).answerOn(routes);
         new ChartApi(cluster).answerOn(feeds);
         new SubjectApi(cluster).answerOn(routes);
+        new SchemaVersionApi(cluster, memory).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
+        new GroupResetApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);
         return routes.auditedByBrokers(AUDITED_BY_BROKERS);
     }

@@ -22,10 +22,19 @@ final class Backwards {
     ///
     /// @param records as JSON, the newest first
     /// @param next first offset that was read, of each partition; at the start there is nothing more
+    /// @param covered how many offsets this search has finished with
+    /// @param left how many offsets lie before `next`
+    /// @param stretch how many offsets of each partition the last whole round has read
     record Found(List<String> records, List<RecordOutcomes.Position> transactional, long read,
-            Map<TopicPartition, Long> next, boolean isAll) {}
+            Map<TopicPartition, Long> next, long covered, long left, long stretch) {
+        boolean isAll() {
+            return left == 0;
+        }
+    }
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /// A round that has begun may take this much longer, because an unfinished stretch has to be read again.
+    private static final Duration OVERTIME = Duration.ofSeconds(2);
     /// A search that has read nothing yet waits longer: going on from where it began would lead nowhere.
     private static final Duration FIRST_PATIENCE = Duration.ofSeconds(15);
     /// Nothing is known of the size of records before the first stretch.
@@ -65,23 +74,33 @@ final class Backwards {
         this.reached = new TreeMap<>(before);
     }
 
-    Found read() {
+    /// @param knownStretch [Found#stretch] of the search that this one continues, or 0. Without it, each request to a
+    ///        distant cluster would spend its time on short stretches.
+    Found read(long knownStretch) {
         Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long total = offsetsBetween(starts, reached);
         Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
         if (!round.isEmpty() && read(round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
             throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
         }
+        // The first round includes connecting and logging in, which must not use up the time for reading.
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long whole = STRETCH_FIRST;
         for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
-            length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));
+            long wanted = Math.min(STRETCH_MAX, Math.max(knownStretch, length * 8));
+            length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, wanted);
             round = nextRound(starts, length);
-            read(round, deadline);
+            if (!round.isEmpty() && read(round, deadline + OVERTIME.toNanos()) == round.size()) whole = length;
         }
         var next = new TreeMap<>(reached);
         page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
-        boolean isAll = next.entrySet().stream()
-                .allMatch(each -> each.getValue() <= starts.getOrDefault(each.getKey(), 0L));
-        return new Found(page.records(), page.transactional(), read, next, isAll);
+        long left = offsetsBetween(starts, next);
+        return new Found(page.records(), page.transactional(), read, next, total - left, left, whole);
+    }
+
+    private static long offsetsBetween(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        return ends.entrySet().stream()
+                .mapToLong(each -> Math.max(0, each.getValue() - starts.getOrDefault(each.getKey(), 0L))).sum();
     }
 
     /// Of the partitions that may still have records for the page.

@@ -65,24 +65,8 @@ final class ClusterApi {
 
     void answerOn(Routes routes) {
         routes.get("/api/summary", explained(this::summary))
-                .get("/api/here", explained(this::here))
                 .get("/api/cluster", explained(this::describe))
                 .get("/api/settings", explained(this::settings));
-    }
-
-    /// What a command needs to reach this cluster from where the node was started.
-    private void here(Call call) throws IOException {
-        String typed = System.getenv().getOrDefault("MOLDAU_COMMAND", "");
-        String home = System.getenv("MOLDAU_HOME");
-        String path = typed.endsWith("moldau") ? typed : home == null ? "moldau" : home + "/moldau";
-        String command = memory.history() == null || cluster.mayDescribe() ? path : "moldau";
-        String bootstrap = cluster.bootstrap();
-        call.json(json -> {
-            json.writeStartObject();
-            json.writeStringProperty("command", command);
-            json.writeStringProperty("bootstrap", bootstrap);
-            json.writeEndObject();
-        });
     }
 
     private void summary(Call call) throws IOException {
@@ -109,7 +93,7 @@ final class ClusterApi {
         topics.away().forEach(each -> down.add(each.brokerId()));
         topics.brokers().stream().filter(outage::isDown).forEach(down::add);
         boolean isRestricted = count == 0 && cluster.isRestricted();
-        boolean showsNode = memory.history() != null && cluster.mayDescribe();
+        boolean showsNode = memory.isOfNode() && cluster.mayDescribe();
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", topics.atMs());

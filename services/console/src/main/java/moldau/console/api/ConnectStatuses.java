@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import moldau.registry.json.PlainJson;
 
 /// What the records of a Kafka Connect status topic add up to. Whoever may write to a topic can fill it with anything,
@@ -57,6 +58,15 @@ final class ConnectStatuses {
         Status status = !isKnown ? null : value == null ? DELETED : isOfTopic ? TOPIC_IN_USE : status(value);
         if (status == null) unreadable++;
         else if (!status.isOutdatedBy(byKey.getOrDefault(name, DELETED))) put(name, status);
+    }
+
+    /// Whether a record reports that a worker is restarting this connector, or one of its tasks.
+    static boolean isRestartOf(String connector, byte[] key, byte[] value) {
+        if (key == null || value == null) return false;
+        String name = new String(key, UTF_8);
+        return Stream.of(CONNECTOR.matcher(name), TASK.matcher(name))
+                .anyMatch(each -> each.matches() && each.group(1).equals(connector))
+                && status(value) instanceof Status status && status.state.equals("RESTARTING");
     }
 
     /// Takes what an earlier part of the topic adds up to.

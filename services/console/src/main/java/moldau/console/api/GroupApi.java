@@ -19,7 +19,6 @@ import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.GroupPosition;
@@ -28,8 +27,6 @@ import moldau.status.LagCount;
 import moldau.status.LagTimes;
 import moldau.status.LagTotal;
 import moldau.status.LeaderOffsets;
-import moldau.status.OffsetPlan;
-import moldau.status.OffsetPlan.Target;
 import moldau.status.PartitionLag;
 import moldau.status.Retention;
 import moldau.status.TopicView;
@@ -37,7 +34,7 @@ import moldau.status.WrittenAt;
 import moldau.wire.message.ShareGroupDescribeResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// Groups: how far behind each is, who reads what in one, and moving it elsewhere.
+/// Groups: how far behind each is, who reads what in one, and deleting it.
 final class GroupApi {
     private final CallerClients cluster;
     private final Views views;
@@ -52,7 +49,6 @@ final class GroupApi {
     void answerOn(Routes routes) {
         routes.get("/api/groups", explained(this::list))
                 .get("/api/groups/{group}", explained(this::describe))
-                .post("/api/groups/{group}/reset", explained(this::reset))
                 .post("/api/groups/{group}/delete", explained(this::delete));
     }
 
@@ -181,49 +177,6 @@ final class GroupApi {
                 .toList();
         return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
                 group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);
-    }
-
-    /// `{"to": "start" | "end" | "time" | "by", "at": ms, "by": -100, "dry": true}`: where every
-    /// partition would go, and unless it is a dry run, there it goes.
-    private void reset(Call call) throws IOException {
-        String name = call.part("group");
-        Given given = Given.of(call.body());
-        if (given.flag("dry")) call.audit().changesNothing();
-        OffsetPlan plan = OffsetPlan.of(cluster.admin(), name);
-        Map<TopicPartition, Long> now = plan.current();
-        if (now.isEmpty()) throw new Refusal(409, "group " + name + " has no committed offsets");
-        Map<TopicPartition, Long> then = plan.move(now.keySet(), target(given)).planned();
-        if (!given.flag("dry")) {
-            plan.apply();
-            views.forget();
-        }
-        call.json(json -> {
-            json.writeStartObject();
-            json.writeArrayPropertyStart("partitions");
-            for (var each : then.entrySet()) {
-                json.writeStartObject();
-                json.writeStringProperty("topic", each.getKey().topic());
-                json.writeNumberProperty("partition", each.getKey().partition());
-                json.writeStringProperty("now", Long.toString(now.get(each.getKey())));
-                json.writeStringProperty("then", Long.toString(each.getValue()));
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-            json.writeEndObject();
-        });
-    }
-
-    private static Target target(Given given) {
-        return switch (given.text("to")) {
-            case "start" -> Target.EARLIEST;
-            case "end" -> Target.LATEST;
-            case "time" -> {
-                if (given.number("at", -1) < 0) throw new Refusal(400, "'at' must be a time in ms since 1970");
-                yield new Target.Time(given.number("at", -1));
-            }
-            case "by" -> new Target.Shift(given.number("by", 0));
-            default -> throw new Refusal(400, "'to' must be start, end, time or by");
-        };
     }
 
     private void delete(Call call) throws IOException {

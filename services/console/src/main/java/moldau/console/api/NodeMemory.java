@@ -23,4 +23,8 @@ public record NodeMemory(
     public NodeMemory(int node, NodeHistory history, Supplier<List<Warning>> warnings) {
         this(node, history, warnings, () -> null, () -> null, List::of);
     }
+
+    boolean isOfNode() {
+        return history != null;
+    }
 }

@@ -5,7 +5,6 @@ import static moldau.http.CallerClients.explained;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +103,7 @@ final class RecordApi {
     private void read(Call call) throws IOException {
         call.audit().reads();
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
+        long stretch = call.number("stretch", 0, 0, Integer.MAX_VALUE);
         Positions.Asked asked = Positions.Asked.of(call);
         try (Charge charge = call.memory().open(Use.PAGES)) {
             Backwards.Found found;
@@ -112,7 +112,7 @@ final class RecordApi {
                 try (RecordReader reader = cluster.reader(call.memory(), OF_SEARCH)) {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call, asked.next());
-                    found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read();
+                    found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read(stretch);
                     more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
                             "leftOut", search.leftOut(), "undecoded", search.undecoded(),
                             "missing", missing(call, before.keySet()));
@@ -135,6 +135,9 @@ final class RecordApi {
             for (String each : found.records()) json.writeRawValue(each);
             json.writeEndArray();
             json.writeNumberProperty("read", found.read());
+            json.writeNumberProperty("covered", found.covered());
+            json.writeNumberProperty("left", found.left());
+            json.writeNumberProperty("stretch", found.stretch());
             // A search that has come to the topic's start tells that instead, so an empty page can say why it is empty.
             json.writeStringProperty(found.isAll() ? "start" : "next", Positions.text(found.next()));
             more.forEach((name, value) -> PlainJson.write(json.writeName(name), value));
@@ -172,7 +175,7 @@ final class RecordApi {
         }
     }
 
-    /// Where the search begins: at a place an earlier one came to, at a time, or at the end.
+    /// Where the search begins: at a place an earlier one came to, at an offset, at a time, or at the end.
     private Map<TopicPartition, Long> before(Call call, Map<TopicPartition, Long> next) {
         List<TopicPartition> partitions = partitions(call);
         if (!next.isEmpty()) {
@@ -182,12 +185,17 @@ final class RecordApi {
             return readable;
         }
         Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
+        long offset = call.number("offset", -1, 0, Long.MAX_VALUE - 1);
+        if (offset >= 0) {
+            if (wanted(call).size() > 1) throw new Refusal(400, "Choose the partition of this offset.");
+            return Map.of(partitions.getFirst(), Math.min(offset + 1, ends.get(partitions.getFirst())));
+        }
         long at = call.number("at", -1, 0, Long.MAX_VALUE);
         if (at < 0) return ends;
         var before = new TreeMap<>(ends);
         // The first record after that time is behind the newest one wanted.
-        cluster.admin().offsets(partitions, at + 1).forEach((each, offset) -> {
-            if (offset >= 0) before.put(each, offset);
+        cluster.admin().offsets(partitions, at + 1).forEach((each, later) -> {
+            if (later >= 0) before.put(each, later);
         });
         return before;
     }
@@ -272,19 +280,26 @@ final class RecordApi {
 
     private void write(Call call) throws IOException {
         Given given = Given.of(call.body());
-        var headers = new ArrayList<Header>();
-        given.texts("headers").forEach((name, value) ->
-                headers.add(Header.of(name, bytes(value))));
         int partition = given.number("partition", Event.ANY, Event.ANY, Integer.MAX_VALUE);
         var event = new Event(call.part("topic"), partition, Event.NOW,
-                encoded(given, "key"), encoded(given, "value"), headers);
-        Sent sent = await(event);
+                encoded(given, "key"), encoded(given, "value"), headers(given));
+        Sent sent = send(cluster, event);
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("partition", sent.partition());
             json.writeStringProperty("offset", Long.toString(sent.offset()));
             json.writeEndObject();
         });
+    }
+
+    /// Headers come as a list of `name` and `value`, which keeps their order, or as one object.
+    private static List<Header> headers(Given given) {
+        if (given.fields().get("headers") instanceof List) {
+            return given.objects("headers").stream()
+                    .map(each -> Header.of(each.text("name"), bytes(each.text("value", null)))).toList();
+        }
+        return given.texts("headers").entrySet().stream()
+                .map(each -> Header.of(each.getKey(), bytes(each.getValue()))).toList();
     }
 
     /// The key or the value, by the subject in `keySchema` or `valueSchema` if there is one.
@@ -303,7 +318,8 @@ final class RecordApi {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private Sent await(Event event) {
+    /// Blocks until the record is written.
+    static Sent send(CallerClients cluster, Event event) {
         try {
             return cluster.producer().send(event).get();
         } catch (ExecutionException e) {

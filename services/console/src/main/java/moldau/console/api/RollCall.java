@@ -12,6 +12,7 @@ import moldau.client.Admin;
 import moldau.client.Unreachable;
 import moldau.http.CallerClients;
 import moldau.status.Outage;
+import moldau.status.TopicView;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.DescribeClusterResponse;
 
@@ -48,7 +49,7 @@ final class RollCall {
         Admin admin = cluster.quickAdmin();
         var next = new HashMap<Integer, Ping>();
         var fenced = new TreeSet<Integer>();
-        var brokers = admin.describeCluster(true).brokers();
+        var brokers = TopicView.registeredBrokers(admin).brokers();
         for (DescribeClusterResponse.Broker each : brokers) {
             if (each.isFenced()) {
                 fenced.add(each.brokerId());

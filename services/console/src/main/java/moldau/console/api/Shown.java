@@ -12,6 +12,7 @@ import moldau.registry.json.PlainJson;
 import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
+import moldau.replay.DeadLetter;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -34,6 +35,7 @@ final class Shown {
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
             json.writeStartObject();
             if (isTransactional) json.writeBooleanProperty("transactional", true);
+            if (DeadLetter.of(record.headers()) != null) json.writeBooleanProperty("deadLetter", true);
             write(json, record, key, value);
             json.writeEndObject();
         }

@@ -72,6 +72,7 @@ final class TopicApi {
             json.writeStartObject();
             json.writeNumberProperty("at", view.atMs());
             json.writeBooleanProperty("restricted", isRestricted);
+            json.writeBooleanProperty("readersKnown", groups != null);
             json.writeArrayPropertyStart("quiet");
             // The trend of each topic that has none of its own.
             for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
@@ -187,13 +188,15 @@ final class TopicApi {
                 LeaderOffsets.of(cluster.admin(), reachable, Admin.EARLIEST),
                 LeaderOffsets.of(cluster.admin(), reachable, Admin.LATEST))), new Bounds(Map.of(), Map.of()));
         List<DescribeConfigsResponse.Config> configs = settings(name);
-        Reader reader = readers(views.groupsSoon()).getOrDefault(name, Reader.NOBODY);
+        GroupView groups = views.groupsSoon();
+        Reader reader = readers(groups).getOrDefault(name, Reader.NOBODY);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
             json.writeNumberProperty("rate", view.rate(topic));
             json.writeNumberProperty("bytes", view.size(name).bytes());
             json.writeNumberProperty("remoteBytes", view.size(name).remoteBytes());
+            json.writeBooleanProperty("readersKnown", groups != null);
             json.writeArrayPropertyStart("readers");
             for (String each : reader.groups) json.writeString(each);
             json.writeEndArray();

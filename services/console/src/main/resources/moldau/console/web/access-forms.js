@@ -76,13 +76,11 @@ const yours = (principal, me) =>
 function shell(verb, rules) {
   const [{ principal, resource, name, pattern, host, permission }] = rules;
   const called = pattern === 'prefixed' ? `${name}*` : name;
-  // The command would take these for an option, or for the beginning of names.
-  if (/^-/.test(name) || (pattern === 'literal' && /.\*$/.test(name))) return null;
+  // The command would take this name for a prefix.
+  if (pattern === 'literal' && /.\*$/.test(name)) return null;
   return moldau(
     `acl ${verb}`,
-    principal,
-    ...rules.map((each) => each.operation),
-    ...(resource === 'cluster' ? [resource] : [resource, called]),
+    [principal, ...rules.map((each) => each.operation), resource, ...(resource === 'cluster' ? [] : [called])],
     ...(host === '*' ? [] : ['--host', host]),
     ...(permission === 'deny' ? ['--deny'] : []),
   );

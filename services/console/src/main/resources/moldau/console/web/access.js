@@ -30,7 +30,7 @@ const lines = (rules) =>
 function person(principal, rules) {
   const user = found.users.find((each) => `User:${each.name}` === principal);
   const button = (text, onclick, more = '') =>
-    h(`button.btn.tiny.bare${more}`, { 'data-key': `${text} ${principal}`, onclick }, text);
+    h(`button.btn.tiny.bare.changes${more}`, { 'data-key': `${text} ${principal}`, onclick }, text);
   const line = ([key, same]) =>
     h(
       'button.tr.is-link.rule-cols',
@@ -38,7 +38,7 @@ function person(principal, rules) {
       h(`span.cut${same[0].permission === 'deny' ? '.bad' : ''}`, {}, deed(same)),
       h('span.cut', { title: target(same[0]) }, target(same[0])),
       h('span.cut.faint.wide', {}, same[0].host === '*' ? 'from any host' : `from ${same[0].host}`),
-      h('span.faint.num.wide', {}, 'Remove…'),
+      h('span.faint.num.wide.changes', {}, 'Remove…'),
     );
   return h(
     'section.person',

@@ -2,10 +2,12 @@
 import { h, put } from './dom.js';
 import { fmt } from './format.js';
 import { whyNot } from './api.js';
+import { here } from './here.js';
 import { command, say } from './talk.js';
 import { refocus } from './rows.js';
 
 const TYPING_MS = 250;
+const READ_ONLY = 'This console was started with --read-only, so it changes nothing.';
 
 export const counted = (n, one, many = `${one}s`) => `${fmt.int(n)} ${n === 1 ? one : many}`;
 export const input = (props) => h('input', { autocomplete: 'off', spellcheck: 'false', ...props });
@@ -28,6 +30,7 @@ export const shift = (from, to) =>
  * it leads to the buttons, as it leads to what is shown if that `pauses`.
  */
 export function change({ title, lead, fields = [], act, preview, done, isWide }) {
+  if (here.isReadOnly && act) return change({ title, lead, preview: () => ({ shows: h('p', {}, READ_ONLY) }) });
   const opener = document.activeElement?.dataset.key;
   const outcome = h('div.outcome', { 'aria-live': 'polite' }),
     wrong = h('p.bad.refusal', { role: 'alert' }),
@@ -55,6 +58,7 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
     outcome.removeAttribute('aria-busy');
     put(outcome, shown?.shows);
     put(shell, shown?.shell && command('', shown.shell));
+    shell.inert = false;
     put(go, shown?.act ?? act);
     go.className = `btn ${shown?.risky ? 'risk' : 'main-act'}`;
     go.disabled = !shown?.run;
@@ -62,7 +66,7 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
   function typed() {
     asked++;
     shown = null;
-    go.disabled = true;
+    go.disabled = shell.inert = true;
     outcome.setAttribute('aria-busy', 'true');
     clearTimeout(timer);
     timer = setTimeout(() => (looking = look()), TYPING_MS);
@@ -94,7 +98,7 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
     control.id = `change${i}`;
     if (control.matches('div')) control.setAttribute('aria-label', label);
     return [
-      h('label', { for: control.id }, label),
+      h(control.matches('textarea') ? 'label.top' : 'label', { for: control.id }, label),
       control.matches('input') ? h('span.field', {}, control) : control,
     ];
   };
@@ -116,9 +120,9 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
   );
   document.body.append(box);
   box.showModal();
-  const first = box.querySelector('input, select') ?? cancel;
+  const first = box.querySelector('input, select, textarea') ?? cancel;
   first.focus();
-  first.select?.();
+  if (first.matches('input')) first.select();
   looking = look();
 }
 

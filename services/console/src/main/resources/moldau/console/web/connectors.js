@@ -5,6 +5,7 @@ import { frame, LATE_MS } from './shell.js';
 import { watch } from './api.js';
 import { params, remember } from './address.js';
 import { counted } from './change.js';
+import { restartConnector } from './connector-restart.js';
 import { redraw } from './rows.js';
 
 const EVERY_MS = 5000;
@@ -74,10 +75,12 @@ function topics({ topics: names, topicCount }) {
 
 function connector(statusTopic, it) {
   const key = `${statusTopic} ${it.name}`;
+  const onclick = () => restartConnector(statusTopic, it.name, hasFailed(it), look);
+  const restart = h('button.btn.tiny.changes', { 'data-key': `restart ${key}`, onclick }, 'Restart…');
   return h(
     'div.connector',
     {},
-    h('div.lv', {}, h('b', {}, it.name), state(it), lag(key, it.group)),
+    h('div.lv', {}, h('b', {}, it.name), state(it), lag(key, it.group), restart),
     failure(`connector ${key}`, it.trace),
     it.tasks.map((task) => [
       h('div.lv.task', {}, h('span', {}, `Task ${task.id}`), state(task)),

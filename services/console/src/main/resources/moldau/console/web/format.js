@@ -64,6 +64,12 @@ export const fmt = {
   iso: (ms) => new Date(ms).toISOString(),
 };
 
+/** The plain digits of an integer that was typed, or copied from a page with its commas; null if it is none. */
+export function wholeNumber(text) {
+  const signed = text.trim().replace('−', '-');
+  return /^[-+]?(\d+|\d{1,3}(,\d{3})+)$/.test(signed) ? String(BigInt(signed.replaceAll(',', ''))) : null;
+}
+
 /** A long name loses its middle: topics differ at their ends. */
 export const name = (text, keep = 10) =>
   text.length <= keep + 4

@@ -1,165 +1,174 @@
 /* Moving a group always shows where every partition would go before anything moves. */
 import { h, put } from './dom.js';
-import { fmt } from './format.js';
+import { fmt, wholeNumber } from './format.js';
 import { readTime, zoneName } from './zone.js';
-import { post, whyNot } from './api.js';
-import { moldau } from './commands.js';
-import { counted } from './change.js';
+import { RETRY_MS, whyNot } from './api.js';
+import { choice, counted } from './change.js';
+import { planReset, resetWarnings } from './reset-plan.js';
 import { refocus } from './rows.js';
 import { copy, say } from './talk.js';
 
 const TYPING_MS = 400;
+const WAYS = { start: 'Beginning', time: 'Time', end: 'End', offset: 'Offset', by: 'By records' };
 
-/** `running` is how many members it has. */
-export function reset(g, running, done) {
-  const ways = { Beginning: 'start', Time: 'time', End: 'end', 'By records': 'by' };
-  let way = 'Time',
-    rows = [],
-    wrong = '',
-    previews = 0;
-  const time = h('input', {
-    'data-key': 'reset time',
-    value: fmt.stamp(Date.now() - 3600e3).slice(0, 16),
-    size: 16,
-  });
-  const count = h('input', { 'data-key': 'reset count', value: '-100', size: 8 });
-  const asked = () => ({
-    to: ways[way],
-    at: readTime(time.value),
-    by: count.value,
-  });
-  const path = `/api/groups/${encodeURIComponent(g.name)}/reset`;
-  /** What is shown is not what is asked any more, nor is an answer that is on its way. */
-  const outdate = () => {
-    box.querySelector('.main-act').disabled = true;
-    return ++previews;
-  };
-  const planned = async () => {
-    if (way === 'Time' && !asked().at) throw new Error('Enter a time such as 2026-11-01 03:00.');
-    return (await post(path, { ...asked(), dry: true })).partitions;
-  };
-  const preview = async () => {
-    const mine = outdate();
-    const found = await planned().then(
-      (all) => [all, ''],
-      (fault) => [[], fault.message],
+const hasOffset = (p) => p.now !== undefined;
+const difference = (p) => BigInt(p.then) - BigInt(p.now);
+const signed = (n) => `${n > 0n ? '+' : n < 0n ? '−' : ''}${fmt.int(n < 0n ? -n : n)}`;
+
+/** One partition may go back while another skips records, so the two directions are not netted. */
+function effect(rows) {
+  const differences = rows.filter(hasOffset).map(difference);
+  const moved = (sign) => differences.reduce((all, n) => (sign * n > 0n ? all + sign * n : all), 0n);
+  const sentence = (n, unit, what) => (n > 0 ? `${counted(Number(n), unit)} will ${what}. ` : '');
+  return (
+    sentence(moved(-1n), 'record', 'be read a second time') +
+      sentence(moved(1n), 'record', 'never be read by this group') +
+      sentence(rows.length - differences.length, 'partition', 'get a first offset') || 'Nothing changes.'
+  );
+}
+
+function table(rows, namesTopics) {
+  const row = (p) =>
+    h(
+      'div.tr',
+      {},
+      h('span.cut', { title: `${p.topic}-${p.partition}` }, `${namesTopics ? `${p.topic} ` : ''}${p.partition}`),
+      h('span.num.soft', {}, hasOffset(p) ? fmt.int(BigInt(p.now)) : 'none'),
+      h('span.num', {}, fmt.int(BigInt(p.then))),
+      h('span.num', {}, hasOffset(p) ? signed(difference(p)) : '–'),
     );
-    if (mine !== previews) return;
-    [rows, wrong] = found;
-    show();
+  const head = (text, i) => h(`span${i ? '.num' : ''}`, {}, text);
+  return [h('div.tr.th', {}, ['Partition', 'Current', 'New', 'Difference'].map(head)), rows.map(row)];
+}
+
+/** The values are the request's `topic` and `partition`, as JSON. */
+function scopeChoice(partitions, only) {
+  const scope = ({ topic, partition }) => JSON.stringify({ topic, partition });
+  const topics = Map.groupBy(partitions, (p) => p.topic);
+  const ofTopic = ([topic, its]) => [
+    ...(topics.size > 1 ? [[scope({ topic }), `${topic}, all partitions`]] : []),
+    ...its.map((p) => [scope(p), `${topic}, partition ${p.partition}`]),
+  ];
+  const select = choice([[scope({}), 'All partitions'], ...[...topics].flatMap(ofTopic)], scope(only ?? {}));
+  select.setAttribute('aria-label', 'Partitions to reset');
+  return select;
+}
+
+/** Throws a message for the user if `text` does not fit `way`. */
+function target(way, text) {
+  if (way === 'time') {
+    const at = readTime(text);
+    if (at >= 0) return { to: way, at };
+    throw new Error('Enter a time such as 2026-11-01 03:00.');
+  }
+  if (way === 'offset') {
+    const offset = wholeNumber(text);
+    if (offset !== null && !/[-+−]/.test(text)) return { to: way, offset };
+    throw new Error('Enter the offset of the next record to read, such as 1200.');
+  }
+  if (way === 'by') {
+    const by = wholeNumber(text);
+    if (by !== null) return { to: way, by };
+    throw new Error('Enter a number of records: 1 skips one, and -100 goes back.');
+  }
+  return { to: way };
+}
+
+/** `partitions` are those of the group, and `only` is the one of them that is chosen at first, if any. */
+export function reset(g, partitions, only, done) {
+  const opener = document.activeElement?.dataset.key;
+  let way = only ? 'offset' : 'time',
+    plan = null,
+    previews = 0,
+    timer;
+  const field = (label, props, unit) =>
+    h('label.field', {}, h('span.sr', {}, label), h('input', { autocomplete: 'off', ...props }), unit);
+  const anHourAgo = fmt.stamp(Date.now() - 3600e3).slice(0, 16);
+  const fields = {
+    time: field('Time,', { 'data-key': 'reset time', value: anHourAgo, size: 16 }, zoneName),
+    offset: field('Offset', { 'data-key': 'reset offset', value: only?.at, size: 12 }),
+    by: field('Records', { 'data-key': 'reset count', value: '-100', size: 8 }),
   };
-  const move = async () => {
-    box.close();
+  const scope = scopeChoice(partitions, only);
+  const ways = Object.entries(WAYS).map(([value, text]) => h('button', { value, onclick: () => choose(value) }, text));
+  const rows = h('div.preview', { tabindex: 0, role: 'region', 'aria-label': 'Preview' });
+  const outcome = h('div', { 'aria-live': 'polite' }, h('p', {}, 'Loading…'));
+  const copyCommand = () => copy(plan.command('--dry-run'), 'Command copied. Without --dry-run, it resets the offsets.');
+  const copier = h('button.link', { onclick: copyCommand }, 'Copy as command');
+  const go = h('button.btn.main-act', { onclick: move }, 'Reset');
+
+  /** What is shown is not what is asked any more, nor is an answer that is on its way. */
+  function outdate() {
+    clearTimeout(timer);
+    previews++;
+    go.disabled = copier.disabled = true;
+  }
+
+  function choose(chosen) {
+    way = chosen;
+    for (const each of ways) each.setAttribute('aria-pressed', String(each.value === way));
+    for (const [name, each] of Object.entries(fields)) each.hidden = name !== way;
+    outdate();
+    preview();
+  }
+
+  async function preview(refusal = '') {
+    const mine = ++previews;
+    let found = null;
     try {
-      await post(path, asked());
+      const text = fields[way]?.querySelector('input').value;
+      found = await planReset(g.name, { ...JSON.parse(scope.value), ...target(way, text) });
+    } catch (fault) {
+      refusal ||= fault.message;
+    }
+    if (mine !== previews) return;
+    plan = found;
+    show(refusal);
+    // The user may stop the group while this dialog is open.
+    if (plan?.members > 0) timer = setTimeout(preview, RETRY_MS);
+  }
+
+  function show(refusal) {
+    put(rows, table(plan?.partitions ?? [], g.topics.length > 1));
+    put(outcome, refusal && h('p.bad', {}, refusal), plan && [h('p', {}, effect(plan.partitions)), resetWarnings(plan)]);
+    put(go, plan ? `Reset ${counted(plan.partitions.length, 'partition')}` : 'Reset');
+    copier.disabled = !plan;
+    go.disabled = !plan || plan.members > 0;
+  }
+
+  async function move() {
+    outdate();
+    try {
+      await plan.apply();
+      box.close();
       say(`The offsets of ${g.name} were reset`);
       done();
     } catch (fault) {
-      say(whyNot(fault), 8000);
+      if (box.open) preview(whyNot(fault));
+      else say(whyNot(fault), 8000);
     }
-  };
-  const command = () => {
-    const to = {
-      start: 'start',
-      end: 'end',
-      time: `@${asked().at ? fmt.iso(asked().at).replace('.000', '') : 'TIME'}`,
-      by: count.value,
-    }[ways[way]];
-    return moldau('group reset', g.name, '--to', to, '--dry-run');
-  };
-  const difference = (p) => BigInt(p.then) - BigInt(p.now);
-  const signed = (n) => `${n > 0n ? '+' : n < 0n ? '−' : ''}${fmt.int(n < 0n ? -n : n)}`;
-  const box = h('dialog.plan.reset', {
-    tabindex: -1,
-    'aria-labelledby': 'reset-h',
-    onclose: () => (box.remove(), refocus('reset')),
-  });
-  let typing;
-  time.oninput = count.oninput = () => {
-    outdate();
-    clearTimeout(typing);
-    typing = setTimeout(preview, TYPING_MS);
-  };
-
-  function show() {
-    const focused = box.contains(document.activeElement) && document.activeElement.dataset.key;
-    // One partition may go back while another skips records, so the two directions are not netted.
-    const moved = (sign) => rows.map((p) => sign * difference(p)).reduce((all, n) => (n > 0n ? all + n : all), 0n);
-    const sentence = (n, what) => (n > 0n ? `${counted(Number(n), 'record')} will ${what}. ` : '');
-    const effect =
-      wrong ||
-      (!rows.length && 'Loading…') ||
-      sentence(moved(-1n), 'be read a second time') + sentence(moved(1n), 'never be read by this group') ||
-      'Nothing changes.';
-    const choice = (each) =>
-      h(
-        'button',
-        {
-          'data-key': `reset ${each}`,
-          'aria-pressed': String(each === way),
-          onclick: () => ((way = each), preview()),
-        },
-        each,
-      );
-    put(
-      box,
-      h('h2', { id: 'reset-h' }, `Reset the offsets of ${g.name}`),
-      h(
-        'div.row.wrap',
-        {},
-        h('div.seg', { role: 'group', 'aria-label': 'New offset' }, Object.keys(ways).map(choice)),
-        way === 'Time' && h('label.field', {}, h('span.sr', {}, 'Time,'), time, zoneName),
-        way === 'By records' && h('label.field', {}, h('span.sr', {}, 'Records'), count),
-      ),
-      h(
-        'div.preview',
-        { tabindex: 0, role: 'region', 'aria-label': 'Preview' },
-        h(
-          'div.tr.th',
-          {},
-          ['Partition', 'Current', 'New', 'Difference'].map((text, i) =>
-            h(`span${i ? '.num' : ''}`, {}, text),
-          ),
-        ),
-        rows.map((p) =>
-          h(
-            'div.tr',
-            {},
-            h(
-              'span.cut',
-              { title: p.topic },
-              `${g.topics.length > 1 ? `${p.topic} ` : ''}${p.partition}`,
-            ),
-            h('span.num.soft', {}, fmt.int(BigInt(p.now))),
-            h('span.num', {}, fmt.int(BigInt(p.then))),
-            h('span.num', {}, signed(difference(p))),
-          ),
-        ),
-      ),
-      h(`p${wrong ? '.bad' : ''}`, {}, effect),
-      running > 0 &&
-        h(
-          'p.warn',
-          {},
-          `${running} ${running === 1 ? 'member is' : 'members are'} running. Stop the group first: offsets can be reset only while it has no active members.`,
-        ),
-      h(
-        'div.row',
-        {},
-        h('button.link', { onclick: () => copy(command(), 'Command copied') }, 'Copy as command'),
-        h('span.grow'),
-        h('button.btn', { onclick: () => box.close() }, 'Cancel'),
-        h(
-          'button.btn.main-act',
-          { disabled: running > 0 || !rows.length, onclick: move },
-          `Reset ${rows.length} ${rows.length === 1 ? 'partition' : 'partitions'}`,
-        ),
-      ),
-    );
-    refocus(focused);
   }
+
+  const oninput = () => {
+    outdate();
+    timer = setTimeout(preview, TYPING_MS);
+  };
+  const onclose = () => {
+    outdate();
+    box.remove();
+    refocus(opener);
+  };
+  const box = h(
+    'dialog.plan.reset',
+    { tabindex: -1, 'aria-labelledby': 'reset-h', oninput, onclose },
+    h('h2', { id: 'reset-h' }, `Reset the offsets of ${g.name}`),
+    scope,
+    h('div.row.wrap', {}, h('div.seg', { role: 'group', 'aria-label': 'New offset' }, ways), Object.values(fields)),
+    rows,
+    outcome,
+    h('div.row', {}, copier, h('span.grow'), h('button.btn', { onclick: () => box.close() }, 'Cancel'), go),
+  );
   document.body.append(box);
-  show();
+  choose(way);
   box.showModal();
-  preview();
 }

@@ -6,12 +6,14 @@ import { timeRange } from './range.js';
 import { LATE_MS, frame } from './shell.js';
 import { PATIENCE_MS, get, post, watch } from './api.js';
 import { moldau } from './commands.js';
+import { here } from './here.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { refocus } from './rows.js';
 import { reset } from './group-reset.js';
+import { replay } from './replay.js';
 import { confirm, counted } from './change.js';
-import { say, state } from './talk.js';
+import { state } from './talk.js';
 
 const STEP_MS = 4000;
 const NOISE_MS = 20_000;
@@ -160,6 +162,19 @@ function why(g) {
   ];
 }
 
+function resetLink(p) {
+  if (here.isReadOnly) return fmt.int(p.partition);
+  const label = `Reset partition ${p.partition} of ${p.topic}`;
+  const onclick = () => reset(groups.find((g) => g.name === current), detail.partitions, p, refresh);
+  return h('button.link', { 'data-key': label, 'aria-label': label, title: label, onclick }, fmt.int(p.partition));
+}
+
+function recordLink({ topic, partition, at, records }, text) {
+  if (!(records > 0)) return text;
+  const href = `messages?${new URLSearchParams({ topic, partition, offset: at, group: current })}`;
+  return h('a.link', { href, 'data-key': `next ${topic} ${partition}`, title: 'Show the next record to read' }, text);
+}
+
 function partitions(topic, parts) {
   const link = h('a.link', { href: `messages?topic=${encodeURIComponent(topic)}` }, topic);
   const number = (n) => (n === undefined || n < 0 ? '–' : fmt.int(BigInt(n)));
@@ -177,8 +192,8 @@ function partitions(topic, parts) {
     h(
       'div.tr',
       {},
-      h('span', {}, fmt.int(p.partition)),
-      p.at === undefined ? h('span.num.faint', {}, 'none') : h('span.num', {}, number(p.at)),
+      h('span', {}, resetLink(p)),
+      p.at === undefined ? h('span.num.faint', {}, 'none') : h('span.num', {}, recordLink(p, number(p.at))),
       h('span.num', {}, number(p.end)),
       h(`span.num${p.records > 0 ? '' : '.faint'}`, {}, number(p.records)),
       h(`span.num.wide${p.behindMs > LATE_MS ? '.warn' : ''}`, {}, behind(p.behindMs)),
@@ -266,10 +281,12 @@ function deliveries({ unfinished, notDue, redeliveries, deliveryLimit, lockMs, d
   const count = (n) => (n < 0 ? '–' : fmt.int(n));
   const line = (what, value) => h('div.lv', {}, h('span.cut', {}, what), h('span.v', {}, value));
   const topic = h('a.link', { href: `messages?topic=${encodeURIComponent(deadLetterTopic)}` }, deadLetterTopic);
+  const onclick = () => replay({ topic: deadLetterTopic, group: current, done: refresh });
+  const sendBack = h('button.btn.tiny.changes', { 'data-key': 'replay', onclick }, 'Send dead letters back…');
   return h(
     'section.sec',
     { id: 'deliveries' },
-    h('header', {}, h('h2', {}, 'Deliveries and dead letters')),
+    h('header', {}, h('h2', {}, 'Deliveries and dead letters'), deadLetterTopic && deadLetters !== 0 && sendBack),
     h(
       'div',
       {},
@@ -290,7 +307,9 @@ function draw() {
   const g = groups.find((each) => each.name === current),
     box = $('detail');
   $('split').classList.toggle('open', !!g);
-  if (!g) return put(box);
+  // Whoever follows a link must not reset another group in place of the one that was meant.
+  const text = 'It is not among the groups that you can see. A new group appears within seconds.';
+  if (!g) return put(box, current && groups.length > 0 && state({ title: `No group ${current}`, text }));
   const [first, rest] = why(g);
   const focused = box.contains(document.activeElement) && document.activeElement;
   const topics = Map.groupBy(detail?.partitions ?? [], (p) => p.topic);
@@ -311,15 +330,15 @@ function draw() {
         'Settings',
       ),
       h(
-        'button.btn',
+        'button.btn.changes',
         {
           'data-key': 'reset',
-          onclick: () => reset(g, detail?.members.length ?? 0, refresh),
-          disabled: !g.topics.length,
+          onclick: () => reset(g, detail.partitions, null, refresh),
+          disabled: !detail?.partitions.length,
         },
         'Reset offsets…',
       ),
-      h('button.btn.risk', { 'data-key': 'delete', onclick: () => remove(g) }, 'Delete…'),
+      h('button.btn.risk.changes', { 'data-key': 'delete', onclick: () => remove(g) }, 'Delete…'),
     ),
     h(
       'div.pad',
@@ -397,11 +416,7 @@ function told(found) {
     );
     return;
   }
-  if (!groups.some((g) => g.name === current) && innerWidth > 900) {
-    // Whoever follows a colleague's link must not take another group for the one that was meant.
-    if (current) say(`${current} is not among the groups that you can see. Another group is shown.`, 8000);
-    [current, detail, noDetail] = [groups[0].name, null, ''];
-  }
+  if (!current && innerWidth > 900) [current, detail, noDetail] = [groups[0].name, null, ''];
   rows();
   draw();
   if (current) look();

@@ -29,7 +29,8 @@ function ask(address) {
 export const description = ask(path).answer;
 
 const at = Date.parse(params.get('at'));
-const firstQuery = searchQuery(params.get('where'), params.get('partition'), at ? { at } : {});
+const offset = params.get('offset');
+const firstQuery = searchQuery(params.get('where'), params.get('partition'), offset ? { offset } : at ? { at } : {});
 let first = tab === 'records' ? ask(`${path}/records?${firstQuery}`) : null;
 
 /** Each answer that comes by itself costs a layout and a paint, so the page waits for both unless they are slow. */

@@ -4,6 +4,7 @@ import { paths, stretches } from './charts.js';
 import { LATE_MS, frame } from './shell.js';
 import { watch } from './api.js';
 import { moldau, script } from './commands.js';
+import { here } from './here.js';
 import { state } from './talk.js';
 import { timeRange } from './range.js';
 import { explorable, filled, gaps, timeAxis } from './timechart.js';
@@ -118,16 +119,16 @@ function figures(it) {
   const isLagUnknown = it.unmeasured || it.groupsPartial;
   const lately = pulse.moments.slice(-5);
   const mean = (key) => lately.reduce((a, b) => a + b[key], 0) / lately.length;
-  const here = isAlone ? '' : ` at node ${pulse.node}`;
+  const atNode = isAlone ? '' : ` at node ${pulse.node}`;
   const all = [
     lately.length && isAlone
       ? ['Written', `${fmt.bytes(Math.round(mean('bytesIn')))}/s`, `${fmt.rate(rate)} records/s`]
       : ['Written', `${fmt.rate(rate)} /s`, 'records, ten-second average'],
-    lately.length && ['Read', `${fmt.bytes(Math.round(mean('bytesOut')))}/s`, `by clients${here}`],
+    lately.length && ['Read', `${fmt.bytes(Math.round(mean('bytesOut')))}/s`, `by clients${atNode}`],
     pulse.writeMs >= 0 && [
       'Produce latency',
       fmt.millis(pulse.writeMs),
-      `99th percentile${here}`,
+      `99th percentile${atNode}`,
     ],
     !lately.length && [
       'Topics',
@@ -323,7 +324,7 @@ function look(it) {
             h('p.soft', {}, why),
           ),
         )
-      : [h('p.faint.pad', {}, 'There are no warnings.')]),
+      : [h('p.faint.pad', {}, here.isStandalone ? 'No broker, replica or group needs attention.' : 'There are no warnings.')]),
   );
 }
 

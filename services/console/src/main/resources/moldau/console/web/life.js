@@ -1,6 +1,6 @@
 /* The whole life of a topic as a slider: how much came when. Its handle is the newest record shown. */
 import { $, h, put, s } from './dom.js';
-import { fmt } from './format.js';
+import { fmt, wholeNumber } from './format.js';
 import { get } from './api.js';
 import { params, remember } from './address.js';
 
@@ -70,8 +70,10 @@ export function life(path, moved) {
       ),
       pointer,
     );
+    const offset = wholeNumber(params.get('offset') ?? '');
+    const newest = offset === null ? 'Newest records' : `Records up to offset ${fmt.int(BigInt(offset))}`;
     $('when').textContent = isNewest()
-      ? 'Newest records'
+      ? newest
       : `Records up to ${fmt.day(timeOf(to))}, ${fmt.clock(timeOf(to))}`;
     pointer.setAttribute('aria-valuetext', $('when').textContent);
     const sum = it.counts.reduce((a, b) => a + b, 0);
@@ -105,6 +107,7 @@ export function life(path, moved) {
   load().catch((fault) => ($('life').textContent = fault.message));
   return {
     load,
+    draw,
     isNewest,
     newest() {
       to = it.counts.length;

@@ -34,7 +34,7 @@ function head(info) {
     ['records', 'Records', recordCount(info), here],
     ['chart', 'Chart', '', `${here}&tab=chart`],
     ['partitions', 'Partitions', fmt.int(info.partitions.length), `${here}&tab=partitions`],
-    ['groups', 'Groups', fmt.int(info.readers.length), group],
+    ['groups', 'Groups', info.readersKnown ? fmt.int(info.readers.length) : '', group],
     ['history', 'History', '', `history${here}`],
     ['settings', 'Settings', changed ? `${changed} changed` : '', `${here}&tab=settings`],
   ];
@@ -42,7 +42,7 @@ function head(info) {
     $('tabs'),
     ...all.map(([id, text, n, href]) =>
       h(
-        'a',
+        id === 'history' ? 'a.of-node' : 'a',
         { href, 'data-key': `tab ${id}`, 'aria-current': id === tab && 'page' },
         text,
         n && h('span.n', {}, n),

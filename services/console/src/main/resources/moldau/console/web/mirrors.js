@@ -59,7 +59,7 @@ function button(mirror, action, done) {
         post('/api/mirrors/change', { name: mirror.name, action }).then(() => 'The mirror was changed'),
     });
   return h(
-    'button.btn.tiny',
+    'button.btn.tiny.changes',
     { 'data-row': true, 'data-key': `${action} ${mirror.name}`, onclick: ask },
     `${act}…`,
   );

@@ -63,6 +63,7 @@ async function planned(wish, shell) {
           ),
         ]
       : h('p.faint', {}, 'Nothing would move.'),
+    plan.minInSync && h('p', {}, `When all partitions have their replicas, min.insync.replicas becomes ${plan.minInSync}.`),
     plan.obstacles.map((each) => h('p.warn', {}, `${each}.`)),
     note(plan.fewerRacks, 'will be in fewer racks.'),
     note(plan.stays, 'will keep a replica on this broker.'),
@@ -70,9 +71,9 @@ async function planned(wish, shell) {
   ];
   const run = () =>
     post('/api/moves', { ...wish, seen: plan.seen }).then(
-      () => `Reassigning ${counted(plan.inAll, 'partition')}`,
+      () => (plan.inAll ? `Reassigning ${counted(plan.inAll, 'partition')}` : 'Raising min.insync.replicas'),
     );
-  return { shows, shell, risky: loses || plan.fewerRacks > 0, run: plan.inAll > 0 && run };
+  return { shows, shell, risky: loses || plan.fewerRacks > 0, run: (plan.inAll > 0 || plan.minInSync) && run };
 }
 
 export function balance(nodes, done) {
@@ -88,7 +89,7 @@ export function balance(nodes, done) {
     preview: () =>
       planned(
         { what: 'balance', replicas: copies.value || undefined },
-        moldau('balance --plan', null, ...(copies.value ? ['--replicas', copies.value] : [])),
+        moldau('balance --apply', null, ...(copies.value ? ['--replicas', copies.value] : [])),
       ),
   });
 }
@@ -210,7 +211,7 @@ export function watchMoves(box) {
       'p.offer',
       {},
       h('span.soft', {}, text),
-      h('button.btn.tiny', { 'data-key': act, onclick }, act),
+      h('button.btn.tiny.changes', { 'data-key': act, onclick }, act),
     );
   const look = watch('/api/moves', 2000, ({ denied, unavailable, moves, inAll, waiting, seconds, misled }) =>
     redraw(

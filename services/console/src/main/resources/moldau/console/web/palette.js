@@ -2,6 +2,7 @@ import { h, icon, put } from './dom.js';
 import { params } from './address.js';
 import { fmt } from './format.js';
 import { get } from './api.js';
+import { here } from './here.js';
 import { copy } from './talk.js';
 import { flipTheme } from './theme.js';
 import { flipZone, isLocal } from './zone.js';
@@ -67,7 +68,8 @@ function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
       text: each.name,
       href: `cluster?q=${encodeURIComponent(each.name)}#settings`,
     });
-  return things;
+  const absent = [here.isReadOnly && 'topics?new=1', here.isOtherKafka && 'recovery'];
+  return things.filter((each) => !absent.filter(Boolean).includes(each.href));
 }
 
 /* Palette: pages, topics, groups and actions in one list */

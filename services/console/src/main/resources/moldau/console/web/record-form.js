@@ -1,6 +1,6 @@
 /* The form that sends one record. */
 import { h } from './dom.js';
-import { moldau, quote } from './commands.js';
+import { moldau, piped, registryOptions } from './commands.js';
 import { get, post, whyNot } from './api.js';
 import { form, say } from './talk.js';
 
@@ -37,12 +37,10 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
       .map((each) => each.trim())
       .filter(Boolean);
   const done = async () => {
-    const named = Object.fromEntries(
-      pairs().map((each) => [
-        each.slice(0, each.indexOf('=')),
-        each.slice(each.indexOf('=') + 1),
-      ]),
-    );
+    const named = pairs().map((each) => ({
+      name: each.slice(0, each.indexOf('=')),
+      value: each.slice(each.indexOf('=') + 1),
+    }));
     const record = {
       key: keyText() || null,
       value: value.value,
@@ -68,13 +66,13 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
     act: 'Send',
     done,
     shell: () => {
-      const options = [
-        ...(keyText() ? ['-k', keyText()] : []),
-        ...pairs().flatMap((each) => ['-H', each]),
+      const encoding = [
         ...(keyText() && keySchema?.value ? ['--key-schema', keySchema.value] : []),
         ...(valueSchema?.value ? ['--encode'] : []),
       ];
-      return `printf %s ${quote(value.value)} | ${moldau('produce', topic, '--whole', ...options)}`;
+      if (encoding.length) encoding.push(...registryOptions());
+      const options = [...(keyText() ? ['-k', keyText()] : []), ...pairs().flatMap((each) => ['-H', each])];
+      return piped(value.value, moldau('produce', topic, '--whole', ...options, ...encoding));
     },
     fields: [
       ['Key', key],
@@ -87,9 +85,7 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
         () =>
           pairs().some((each) => each.indexOf('=') <= 0)
             ? 'Enter name=value pairs, separated by commas.'
-            : new Set(pairs().map((each) => each.split('=')[0])).size < pairs().length
-              ? 'This form takes each header name once. Use the command to repeat one.'
-              : null,
+            : null,
       ],
     ],
   });

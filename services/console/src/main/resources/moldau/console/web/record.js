@@ -1,10 +1,12 @@
 /* One record in words: a line in the list, and everything in the drawer. */
 import { h } from './dom.js';
 import { fmt } from './format.js';
-import { kcat, moldau } from './commands.js';
+import { kcat, moldau, registryOptions } from './commands.js';
 import { copy } from './talk.js';
 import { outcomeFacts } from './outcomes.js';
 import { chosenFor, reading, readingOptions } from './reading.js';
+import { skipRecord } from './record-skip.js';
+import { replay } from './replay.js';
 import { FORMATS, exactly, isNested } from './schema-text.js';
 
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
@@ -119,6 +121,23 @@ export const misfitTag = (why) => why && [h('span.tag.warn', { title: why }, 'as
 
 const age = (ms) => (ms < -60_000 ? `${fmt.span(-ms / 1000)} ahead` : `${fmt.span(Math.max(0, ms) / 1000)} ago`);
 
+function linkTo(topic, { partition, offset }) {
+  const choices = Object.entries(reading).filter(([, choice]) => choice !== 'auto');
+  const query = new URLSearchParams({ topic, partition, offset, ...Object.fromEntries(choices) });
+  return new URL(`messages?${query}`, location.href).href;
+}
+
+/** The range keeps the command from printing another record after this one has been deleted. */
+function consumeCommand(topic, { partition, offset, valueAs }) {
+  const decoding = [...(valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
+  if (decoding.length) decoding.push(...registryOptions());
+  return moldau('consume', topic, '-p', partition, '-o', `${offset}:${BigInt(offset) + 1n}`, ...decoding);
+}
+
+/** By default, kcat would pass over an aborted record and print the next one. */
+const kcatCommand = (topic, { partition, offset }) =>
+  kcat('-C', '-t', topic, '-p', partition, '-o', offset, '-c', 1, '-X', 'isolation.level=read_uncommitted');
+
 /** What the drawer shows below its head. */
 export function whole(topic, record, sameKey) {
   const json = parsed(record.value);
@@ -150,7 +169,6 @@ export function whole(topic, record, sameKey) {
     ...(record.keyAs?.format || misfit(record, 'keyAs') ? [['Key', decoded(record.keyAs, 'keyAs')]] : []),
     ...(isCut(record.key) ? [['Long key', cutNote(record.key)]] : []),
   ];
-  const decode = [...(record.valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
   const headers = record.headers.map((each) => [
     each.name,
     [text(each.value), isCut(each.value) && h('span.warn', {}, ` … ${cutNote(each.value)}`)],
@@ -168,13 +186,20 @@ export function whole(topic, record, sameKey) {
     null,
     2,
   );
-  const place = ['-p', record.partition, '-o', record.offset];
-  const button = (label, what, code) => h('button.btn', { onclick: () => copy(code, what) }, label);
+  const sendAgain = () => replay({ topic, partition: record.partition, offset: record.offset });
+  const button = (label, what, code) => code && h('button.btn', { onclick: () => copy(code, what) }, label);
   return [
     h(
       'dl.facts',
       {},
       facts.map(([a, b]) => [h('dt', {}, a), h('dd', {}, b)]),
+    ),
+    h(
+      'div.row.wrap.acts',
+      {},
+      record.key !== null && !isCut(record.key) && h('button.btn', { onclick: sameKey }, 'Same key'),
+      h('button.btn.changes', { onclick: () => skipRecord(topic, record) }, 'Skip…'),
+      h('button.btn.changes', { onclick: sendAgain }, 'Send again…'),
     ),
     h(
       'section',
@@ -197,11 +222,10 @@ export function whole(topic, record, sameKey) {
       'footer',
       {},
       h('span.faint.wide', {}, 'Copy as'),
+      button('Link', 'Link copied', linkTo(topic, record)),
       !record.tooLarge && button('JSON', 'Copied as JSON', copied),
-      button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1, ...decode)),
-      button('kcat', 'Command copied', kcat('-C', '-t', topic, ...place, '-c', 1)),
-      h('span.grow'),
-      record.key !== null && !isCut(record.key) && h('button.link', { onclick: sameKey }, 'Same key'),
+      button('moldau', 'Command copied', consumeCommand(topic, record)),
+      button('kcat', 'Command copied', kcatCommand(topic, record)),
     ),
   ];
 }

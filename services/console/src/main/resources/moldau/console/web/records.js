@@ -1,6 +1,6 @@
-/* Records of a topic: newest first, up to a time, searched, and as they come. */
+/* Records of a topic: newest first, up to a time or an offset, searched, and as they come. */
 import { $, h, icon, put, wave } from './dom.js';
-import { fmt } from './format.js';
+import { fmt, wholeNumber } from './format.js';
 import { moldau } from './commands.js';
 import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
@@ -11,11 +11,20 @@ import { follow, onReturn } from './feeds.js';
 import { getRecords, path, searchQuery, topic } from './head-start.js';
 import { life } from './life.js';
 import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
-import { readingControls } from './reading.js';
+import { reading, readingControls } from './reading.js';
 import { leaves, line, misfit, misfitTag, text, timeOf, whole } from './record.js';
 import { sendRecord } from './record-form.js';
+import { replay } from './replay.js';
+import { unpressed } from './press.js';
+import { redraw } from './rows.js';
+import { SearchProgress } from './search-progress.js';
+import { here } from './here.js';
 
 const KEPT_MAX = 5000;
+/** A search pauses when it has found this many more, because a wide condition would load the whole topic. */
+const FOUND_PER_RUN = 1000;
+const NEWER_STEP = 100n;
+const DRAWER_WIDTH_MIN = 900;
 const OUTCOMES_EVERY_MS = 2000;
 /** The node and reverse proxies refuse long URLs, and the offsets of many partitions make one. */
 const URL_CHARS_MAX = 2000;
@@ -28,6 +37,8 @@ export function records(info) {
     next = null,
     open = 0,
     until = Date.parse(params.get('at')) || null;
+  /** The list ends at this offset of the chosen partition, unless it is null. */
+  let offset = params.get('offset') || null;
   let stopNews = () => {},
     waiting = [],
     isLive = params.get('live') === '1',
@@ -35,12 +46,18 @@ export function records(info) {
     retry;
   /** Where the search began, and so where its export ends. */
   let before;
-  /** The last answer of the search, and how many records all its answers have read. */
+  /** The last answer of the search, and the sum of all its answers. */
   let last,
-    read = 0;
-  /** Sentences about what the list lacks, what new records lack, and how many of them came too fast. */
-  let leftOut = new Set(),
-    leftOutLive = null,
+    progress = new SearchProgress();
+  /** The condition of the list, which its field may no longer hold. */
+  let where = '';
+  /** While the search goes on by itself: `{ pausesAt }`, a length of the list. Otherwise null. */
+  let run = null;
+  /** Why the search has stopped by itself, and up to where new records have been seen. */
+  let interruption = '',
+    followed;
+  /** A sentence about what new records lack, and how many of them came too fast. */
+  let leftOutLive = null,
     skipped = 0;
   /** Sentences about what the last export lacks. */
   let exportGaps = [];
@@ -49,6 +66,7 @@ export function records(info) {
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
+    setOffset(null);
     if (time !== null && isLive) setLive(false);
     search();
   });
@@ -59,59 +77,91 @@ export function records(info) {
     draw: row,
     label: 'Records, newest first',
   });
-  $('drawer').hidden = innerWidth < 900;
+  $('drawer').hidden = innerWidth < DRAWER_WIDTH_MIN;
 
-  const query = (more) => searchQuery($('where').value, $('part').value, more);
+  const query = (more) => searchQuery(where, $('part').value, more);
+  const isAtNewest = () => until === null && offset === null;
+  const startOfSearch = () => (offset !== null ? { offset } : until !== null ? { at: Math.round(until) } : {});
+  /** Such a search is never begun anew without the user's wish. */
+  const isLongSearch = () => isSearch() && (progress.responses > 1 || (progress.responses > 0 && run !== null));
 
   async function search() {
     const mine = ++asked;
     clearTimeout(retry);
     stopNews();
-    hint([h('span.faint', { id: 'found', role: 'status' }, 'Reading…')]);
+    where = $('where').value;
+    [progress, interruption] = [new SearchProgress(), ''];
+    run = isSearch() ? { pausesAt: FOUND_PER_RUN } : null;
+    showHints();
     $('where').removeAttribute('aria-invalid');
     try {
-      const page = await getRecords(query(until === null ? {} : { at: Math.round(until) }));
+      const page = await getRecords(query(startOfSearch()));
       if (mine !== asked) return;
       found = page.records;
       before = page.before;
       next = page.next ?? null;
-      open = 0;
+      open = offset === null || isSearch() ? 0 : found.findIndex((each) => each.offset === offset);
+      if (offset !== null) $('drawer').hidden = false;
       waiting = [];
       exportGaps = [];
-      [leftOut, leftOutLive, skipped, read, isTrimmed] = [new Set(), null, 0, 0, false];
+      [leftOutLive, skipped, isTrimmed] = [null, 0, false];
       $('newer').hidden = true;
       $('rows').scrollTop = 0;
       told(page);
+      if (open > 0) list.reach(open);
       followFrom(page.before);
     } catch (fault) {
       if (mine !== asked) return;
-      if (fault.status === 400) $('where').setAttribute('aria-invalid', 'true');
+      run = null;
+      if (fault.status === 400 && isSearch()) $('where').setAttribute('aria-invalid', 'true');
       hint([h('span', { id: 'found', role: 'status' }, fault.message)], true);
       if (fault.status === 400) answered('news');
       else broken(fault);
     }
   }
 
-  /** What came during a break would be missing, so the list is read anew and not only followed again. */
+  /** The topic may have changed in any way during a break, so the list is read anew if that is quick. */
   function broken(fault) {
     failed('news', fault);
     clearTimeout(retry);
-    retry = setTimeout(search, RETRY_MS);
+    retry = setTimeout(() => (isLongSearch() ? followFrom(followed) : search()), RETRY_MS);
   }
 
   /** Goes on where the search before it came to. */
   async function further() {
-    const [mine, from] = [asked, next];
-    const page = await post(`${path}/search?${query({})}`, { next }).catch((fault) => say(fault.message));
-    if (!page || mine !== asked || from !== next) return;
-    found.push(...page.records);
-    next = page.next ?? null;
-    told(page);
+    const [mine, from, myRun] = [asked, next, run];
+    const isWanted = () => mine === asked && from === next && myRun === run;
+    try {
+      // Where matches are dense, a long stretch would mostly be read in vain.
+      const pace = last.read > last.covered ? {} : { stretch: last.stretch };
+      const page = await post(`${path}/search?${query(pace)}`, { next }).finally(unpressed);
+      if (!isWanted()) return;
+      found.push(...page.records);
+      next = page.next ?? null;
+      told(page);
+    } catch (fault) {
+      if (!isWanted()) return;
+      interruption = `Older records could not be read: ${fault.message.replace(/\.$/, '')}.`;
+      stop();
+    }
+  }
+
+  function goOn() {
+    if (!progress.responses) return;
+    interruption = '';
+    if (isSearch()) run = { pausesAt: found.length + FOUND_PER_RUN };
+    showHints();
+    further();
+  }
+
+  function stop() {
+    run = null;
+    showHints();
   }
 
   const hint = (what, isBad) => {
     $('hints').className = isBad ? 'hints bad' : 'hints';
-    put($('hints'), ...what);
+    redraw($('hints'), ...what);
   };
 
   /** Exports the stretch of the topic that the list covers. Newer records have joined it unless `before` is set. */
@@ -151,15 +201,28 @@ export function records(info) {
     setTimeout(refreshOutcomes, OUTCOMES_EVERY_MS);
   }
 
-  const isSearch = () => $('where').value.trim() !== '';
+  const isSearch = () => where.trim() !== '';
+
+  /** Why the list lacks the record at the chosen offset; nothing if it has it. */
+  function absence() {
+    if (offset === null || isSearch() || found.some((each) => each.offset === offset)) return '';
+    const end = BigInt(before.split(':')[1]);
+    const why =
+      end <= BigInt(offset)
+        ? `The partition’s end offset is ${fmt.int(end)}.`
+        : 'It was deleted or compacted away, or the offset is that of a transaction marker.';
+    return `There is no record at offset ${fmt.int(BigInt(offset))}. ${why}`;
+  }
 
   function showGaps() {
     const all = [
-      ...leftOut,
+      interruption,
+      absence(),
+      ...progress.gaps,
       leftOutLive,
       skipped > 0 && `${fmt.int(skipped)} new records came too fast to be listed.`,
       isTrimmed && `The list keeps only the newest ${fmt.int(KEPT_MAX)} records.`,
-      found.length > 0 && last.remarks && `The condition may miss records: ${last.remarks}.`,
+      found.length > 0 && progress.remark && `The condition may miss records: ${progress.remark}.`,
       ...exportGaps,
     ].filter(Boolean);
     $('gaps').hidden = !all.length;
@@ -170,44 +233,69 @@ export function records(info) {
 
   function told(page) {
     last = page;
-    read += page.read;
+    progress.add(page);
+    if (next === null || found.length >= run?.pausesAt) run = null;
     noteOutcomes(found, page.outcomes);
-    for (const each of [page.missing, page.leftOut, page.undecoded]) if (each) leftOut.add(each);
-    list.update(found.length);
-    show();
-    showHints();
-    $('nothing')?.remove();
+    const hasFirstRecords = found.length === page.records.length;
+    if (hasFirstRecords && isSearch() && innerWidth >= DRAWER_WIDTH_MIN) $('drawer').hidden = false;
     $('rows').hidden = !found.length;
-    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, isSearch() ? nothingFound() : noRecords()));
+    // Drawing the open record again would drop the text that somebody is selecting in it.
+    if (hasFirstRecords) show();
+    list.update(found.length);
+    showHints();
+    if (run) further();
+  }
+
+  const hintButton = (label, onclick, key = label) => h('button.link', { 'data-key': key, onclick }, label);
+
+  /** A replay knows no end in time, so it is offered only where it would choose what the list shows. */
+  function replayButton() {
+    const isOffered = isSearch() ? found.length > 0 : found.some((each) => each.deadLetter);
+    if (!isOffered || !isAtNewest() || here.isReadOnly) return null;
+    const begin = () => replay({ topic, where, partition: $('part').value, ...reading });
+    return hintButton(isSearch() ? 'Send matches again…' : 'Send dead letters back…', begin);
   }
 
   function showHints() {
+    const stopper = run && hintButton('Stop', stop, 'run');
+    $('split').toggleAttribute('aria-busy', !progress.responses);
+    if (!progress.responses) return hint([h('span.faint', { id: 'found', role: 'status' }, 'Reading…'), stopper]);
     showGaps();
-    const more = isSearch() ? 'Search further back' : 'Older records';
+    const reach = next === null ? '' : ` so far (${progress.percent} %)`;
     hint([
       h('span', { id: 'found', role: 'status' }, count()),
-      isSearch() && h('span.faint', {}, `of ${fmt.int(read)} read${next === null ? '' : ' so far'}`),
-      next !== null && h('button.link', { onclick: further }, more),
+      isSearch() && h('span.faint', {}, `of ${fmt.int(progress.read)} read${reach}`),
+      run && h('progress', { max: 100, value: progress.percent, 'aria-label': 'Search' }),
+      stopper,
+      !run && next !== null && hintButton(isSearch() ? 'Search further back' : 'Older records', goOn, 'run'),
+      offset !== null && hintButton('Newer records', goToNewer),
       found.length > 0 && exportLink(),
+      replayButton(),
       ...(isSearch() ? [] : fields()),
     ]);
+    $('nothing')?.remove();
+    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, isSearch() ? nothingFound() : noRecords()));
   }
 
-  const nothingFound = () =>
-    state({
-      title: next === null && !leftOut.size ? 'Nothing found' : 'Nothing found so far',
-      text: last.remarks
-        ? `The condition does not apply: ${last.remarks}.`
-        : next !== null
-          ? 'You can continue the search in older records.'
-          : `The search reached the beginning of ${leftOut.size ? 'what it could read' : 'the topic'}.`,
-      act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
+  function nothingFound() {
+    const hasGaps = progress.gaps.length > 0;
+    const outlook = run
+      ? 'The search goes on in older records.'
+      : next !== null
+        ? 'You can continue the search in older records.'
+        : `The search reached the beginning of ${hasGaps ? 'what it could read' : 'the topic'}.`;
+    return state({
+      title: next === null && !hasGaps ? 'Nothing found' : 'Nothing found so far',
+      text: progress.remark ? `The condition does not apply: ${progress.remark}.` : outlook,
+      act: !run && next !== null && h('button.btn', { onclick: goOn }, 'Search further back'),
     });
+  }
 
   function noRecords() {
     if (next !== null) return state({ title: 'No records so far', text: 'There may be older ones.' });
     if (last.missing) return state({ title: 'No records so far', text: 'The other partitions are empty.' });
-    if (until !== null) return state({ title: 'No records', text: 'There are none up to this time.' });
+    if (!isAtNewest())
+      return state({ title: 'No records', text: `There are none up to this ${offset === null ? 'time' : 'offset'}.` });
     const sum = (positions) => positions.split(',').reduce((all, each) => all + BigInt(each.split(':')[1]), 0n);
     const [start, end] = [sum(last.start), sum(last.before)];
     const had = `${fmt.int(end)} ${end === 1n ? 'record' : 'records'}`;
@@ -285,6 +373,7 @@ export function records(info) {
       list.update(found.length);
     };
     const sameKey = () => {
+      setOffset(null);
       // A condition is text, so a binary key can only be compared while keys are read as bytes.
       if (record.key.hex !== undefined) {
         remember({ keyAs: 'bytes', where: `key = "0x${record.key.hex.replaceAll(' ', '')}"` });
@@ -320,7 +409,8 @@ export function records(info) {
   function followFrom(positions) {
     stopNews();
     clearTimeout(retry);
-    if (until !== null || document.hidden) return answered('news');
+    followed = positions;
+    if (!isAtNewest() || document.hidden) return answered('news');
     const [wanted, body] = [query({}), { from: positions }];
     let isOpen = false;
     const on = {
@@ -334,7 +424,7 @@ export function records(info) {
         broken(fault);
       },
       records(came) {
-        body.from = came.next;
+        followed = body.from = came.next;
         skipped += came.skipped;
         leftOutLive = came.leftOut;
         showGaps();
@@ -356,7 +446,8 @@ export function records(info) {
 
   /** The list keeps its place if its newest page is unchanged but for new records. Otherwise it is read anew. */
   async function resume() {
-    if (until !== null) return;
+    if (!isAtNewest() || (run && !progress.responses)) return;
+    if (isLongSearch()) return followFrom(followed);
     const mine = asked;
     const page = await get(`${path}/records?${query({})}`).catch(() => null);
     if (mine !== asked) return;
@@ -377,7 +468,7 @@ export function records(info) {
     before = null;
     if (found.length > KEPT_MAX) {
       found.length = KEPT_MAX;
-      [next, isTrimmed] = [null, true];
+      [next, run, isTrimmed] = [null, null, true];
     }
     if (open) open += added;
     waiting = [];
@@ -396,11 +487,39 @@ export function records(info) {
     remember({ live: on ? '1' : '' });
     $('live').setAttribute('aria-pressed', String(on));
     put($('live'), wave(), 'Live');
-    if (on && until !== null) {
-      until = null;
-      slider.newest();
-      search();
-    } else if (on) newer();
+    if (on && !isAtNewest()) goTo(null);
+    else if (on) newer();
+  }
+
+  function setOffset(chosen) {
+    if (chosen === offset) return;
+    offset = chosen;
+    $('offset').value = chosen ?? '';
+    remember({ offset });
+    slider.draw();
+  }
+
+  /** Lists the records up to an offset, without a condition. With null, lists the newest records. */
+  function goTo(chosen) {
+    until = null;
+    slider.newest();
+    setOffset(chosen);
+    if (chosen !== null) {
+      $('where').value = '';
+      remember({ where: '' });
+      setLive(false);
+    }
+    search();
+  }
+
+  async function goToNewer() {
+    const mine = asked;
+    const page = await get(`${path}/records?${query({ offset: BigInt(offset) + NEWER_STEP, count: 1 })}`).catch(
+      (fault) => say(fault.message),
+    );
+    if (!page || mine !== asked) return;
+    const reached = BigInt(page.before.split(':')[1]) - 1n;
+    goTo(reached > BigInt(offset) ? String(reached) : null);
   }
 
   const send = () => sendRecord(topic, () => isLive || search());
@@ -418,7 +537,15 @@ export function records(info) {
   $('where').value = params.get('where') ?? '';
   $('where').onchange = () => {
     remember({ where: $('where').value });
+    setOffset(null);
     search();
+  };
+  $('offset').value = offset ?? '';
+  $('offset').onchange = () => {
+    const typed = $('offset').value.trim();
+    const chosen = wholeNumber(typed);
+    if (typed && (chosen === null || chosen < 0)) say('Enter an offset such as 1200.');
+    else goTo(chosen);
   };
   $('newer').onclick = newer;
   $('live').onclick = () => setLive(!isLive);
@@ -427,7 +554,7 @@ export function records(info) {
   put($('live'), wave(), 'Live');
   search();
   refreshOutcomes();
-  if (params.get('send')) send();
+  if (params.get('send') && !here.isReadOnly) send();
   onReturn(resume);
 
   addEventListener('keydown', (e) => {

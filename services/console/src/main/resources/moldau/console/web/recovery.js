@@ -39,7 +39,7 @@ function purge(topic, done) {
 function deletedRow(topic) {
   const button = (kind, text, act) =>
     h(
-      kind,
+      `${kind}.changes`,
       { 'data-row': true, 'data-key': `${text} ${topic.id}`, onclick: () => act(topic, look) },
       `${text}…`,
     );

@@ -3,22 +3,15 @@ import { $, h, icon, put } from './dom.js';
 import { fmt, name } from './format.js';
 import { frame } from './shell.js';
 import { RETRY_MS, get, mayPass, watch } from './api.js';
-import { moldau } from './commands.js';
+import { moldau, registryOptions } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { command, copy, state } from './talk.js';
-import { FORMATS, compared, laidOut } from './schema-text.js';
+import { here } from './here.js';
+import { registerSchema, schemaOptions } from './schema-form.js';
+import { FORMATS, LEVELS, compared, laidOut } from './schema-text.js';
 
 const LOOK_MS = 10_000;
-const LEVELS = {
-  NONE: 'New versions are not checked for compatibility.',
-  BACKWARD: 'A new version must be able to read data written with the latest version.',
-  FORWARD: 'The latest version must be able to read data written with a new version.',
-  FULL: 'A new version and the latest version must be able to read each other’s data.',
-  BACKWARD_TRANSITIVE: 'A new version must be able to read data written with any earlier version.',
-  FORWARD_TRANSITIVE: 'All earlier versions must be able to read data written with a new version.',
-  FULL_TRANSITIVE: 'A new version and all earlier versions must be able to read each other’s data.',
-};
 const ENDINGS = { AVRO: 'avsc', JSON: 'json', PROTOBUF: 'proto' };
 
 /** Null until the node has said them. */
@@ -72,12 +65,28 @@ function choose(subject, version) {
   show();
 }
 
-const welcome = () =>
-  state({
-    title: subjects.length ? 'Choose a subject' : 'No schemas yet',
-    text: `Serializers find the registry at ${location.origin}.`,
-    commands: [['Add one', moldau('schema add', 'orders-value', 'order.avsc')]],
+/** Without Moldau's brokers, schemas can be read from the topic `_schemas`, but only a registry can write them. */
+const hasRegistry = () => !here.isOtherKafka || !!here.registry;
+
+function registerButton(text, subject, model) {
+  const done = (registered) => {
+    choose(registered);
+    lookAtSubjects();
+  };
+  return hasRegistry() && h('button.btn.changes', { onclick: () => registerSchema(subject, model, done) }, text);
+}
+
+function welcome() {
+  const title = subjects.length ? 'Choose a subject' : hasRegistry() ? 'No schemas yet' : 'No schema registry';
+  if (!hasRegistry()) return state({ title, text: 'Start moldau console with --registry URL to use your registry.' });
+  const place = here.registry ?? (here.isStandalone ? 'the address of each node’s console' : location.origin);
+  return state({
+    title,
+    text: `Serializers find the registry at ${place}.`,
+    act: registerButton('Add a subject…', null, null),
+    commands: [['Add one', moldau('schema add', ['orders-value', 'order.avsc'], ...registryOptions())]],
   });
+}
 
 const head = (...more) =>
   h(
@@ -126,7 +135,10 @@ function detail({ versions, shown, before, isDeleted, level, mode }) {
   const tab = (version) =>
     link(current, version, { 'aria-current': version === shown.version && 'page' }, `Version ${version}`);
   return [
-    head(h('button.btn', { onclick: () => copy(shown.schema, 'Schema copied') }, 'Copy')),
+    head(
+      h('button.btn', { onclick: () => copy(shown.schema, 'Schema copied') }, 'Copy'),
+      registerButton('New version…', current, shown),
+    ),
     h('nav.tabs', { 'aria-label': 'Versions' }, versions.toReversed().map(tab)),
     h(
       'div.pad',
@@ -151,13 +163,13 @@ function detail({ versions, shown, before, isDeleted, level, mode }) {
           lines.map(([tag, line]) => h(tag, {}, line)),
         ),
       ),
-      h(
+      hasRegistry() && h(
         'div.cmds',
         {},
         ['check', 'add'].map((verb) =>
           command(
             verb === 'add' ? 'Add a version' : 'Check compatibility',
-            moldau(`schema ${verb}`, current, `next.${ENDINGS[type] ?? 'txt'}`),
+            moldau(`schema ${verb}`, [current, `next.${ENDINGS[type] ?? 'txt'}`], ...schemaOptions(shown)),
           ),
         ),
       ),
@@ -174,7 +186,7 @@ addEventListener('keydown', (e) => {
   list.reach(next);
   choose(some[next].name);
 });
-watch('/api/subjects', LOOK_MS, (found) => {
+const lookAtSubjects = watch('/api/subjects', LOOK_MS, (found) => {
   const latest = () => subjects?.find((each) => each.name === current)?.version;
   const [isFirst, was] = [!subjects, latest()];
   subjects = found.subjects;

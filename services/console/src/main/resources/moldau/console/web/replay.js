@@ -1,7 +1,7 @@
 /* The dialog that sends dead letters back, or other records again. */
 import { h } from './dom.js';
 import { Refused, post } from './api.js';
-import { moldau } from './commands.js';
+import { moldau, registryOptions } from './commands.js';
 import { change, counted, input } from './change.js';
 
 const FLAGS = [
@@ -25,7 +25,7 @@ const isGiven = (value) => value !== undefined && value !== null && value !== ''
 function commandFor(topic, asked) {
   const values = Object.entries(VALUES).flatMap(([name, option]) => (name in asked ? [option, asked[name]] : []));
   const flags = FLAGS.filter(([name]) => asked[name]).map(([, option]) => option);
-  return moldau('replay', topic, ...values, ...flags, '--yes');
+  return moldau('replay', topic, ...values, ...flags, ...(asked.where ? registryOptions() : []), '--yes');
 }
 
 function planned(plan) {
@@ -51,7 +51,7 @@ export function replay({ topic, where, partition, offset, keyAs, valueAs, group,
   const isOne = isGiven(offset);
   const condition = input({ value: isOne ? '' : where, placeholder: 'all dead letters' });
   const target = input({ placeholder: isOne ? 'where it came from' : 'where each came from' });
-  const boxes = FLAGS.map(() => h('input', { type: 'checkbox' }));
+  const boxes = FLAGS.map(() => h('input.check', { type: 'checkbox' }));
 
   function request() {
     const text = condition.value.trim();

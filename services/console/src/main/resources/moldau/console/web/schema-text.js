@@ -7,6 +7,15 @@ export const FORMATS = {
   CBOR: 'CBOR',
   MSGPACK: 'MessagePack',
 };
+export const LEVELS = {
+  NONE: 'New versions are not checked for compatibility.',
+  BACKWARD: 'A new version must be able to read data written with the latest version.',
+  FORWARD: 'The latest version must be able to read data written with a new version.',
+  FULL: 'A new version and the latest version must be able to read each other’s data.',
+  BACKWARD_TRANSITIVE: 'A new version must be able to read data written with any earlier version.',
+  FORWARD_TRANSITIVE: 'All earlier versions must be able to read data written with a new version.',
+  FULL_TRANSITIVE: 'A new version and all earlier versions must be able to read each other’s data.',
+};
 /** Comparing takes as many steps as the lines of both multiplied. */
 const STEPS_MAX = 4_000_000;
 

@@ -22,9 +22,16 @@ export const valueOf = (setting, value) =>
       ? 'not set'
       : readable(setting, value) || 'empty';
 
+/** Apache Kafka's descriptions are HTML. */
+export const withoutTags = (what) =>
+  (what ?? '')
+    .replace(/<\/?code>/g, '`')
+    .replace(/<\/?(a|b|i|em|strong)( [^>]*)?>/g, '')
+    .replace(/<\/?(p|br|ul|ol|li|pre) ?\/?>/g, ' ');
+
 /** Descriptions mark names with backticks. */
 export const described = ({ what }) =>
-  (what ?? '').split(/`([^`]*)`/).map((part, i) => (i % 2 ? h('code.mono', {}, part) : part));
+  withoutTags(what).split(/`([^`]*)`/).map((part, i) => (i % 2 ? h('code.mono', {}, part) : part));
 
 function control(setting) {
   const words =

@@ -4,7 +4,7 @@ import { RETRY_MS, get, mayPass } from './api.js';
 import { params, remember } from './address.js';
 import { moldau, script } from './commands.js';
 import { redraw } from './rows.js';
-import { described, editSetting, valueOf } from './setting-form.js';
+import { described, editSetting, valueOf, withoutTags } from './setting-form.js';
 
 const FROM = {
   topic: ['this topic', 'span.tag.acc'],
@@ -28,7 +28,7 @@ const kafkaConfigs = (type, name) => (key, value) =>
     ],
     ...(value === null
       ? ['--delete-config', key]
-      : ['--add-config', `${key}=${value.includes(',') ? `[${value}]` : value}`]),
+      : ['--add-config', `${key}=${/,|^\[/.test(value) ? `[${value}]` : value}`]),
   );
 
 /** `told` is given each description of the topic. */
@@ -103,7 +103,7 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
       h('span.mono.cut', { title: each.name }, each.name),
       h(`span.cut${each.value ? '' : '.faint'}`, { title: each.value }, valueOf(each, each.value)),
       h('span.wide', {}, h(FROM[each.from][1], {}, FROM[each.from][0])),
-      h('span.soft.cut.wide.roomy', { title: each.what?.replaceAll('`', '') }, described(each)),
+      h('span.soft.cut.wide.roomy', { title: withoutTags(each.what).replaceAll('`', '') }, described(each)),
     );
 
   function draw() {

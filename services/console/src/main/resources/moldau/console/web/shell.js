@@ -2,6 +2,7 @@
 import { $, h, icon, mark, put } from './dom.js';
 import { fmt } from './format.js';
 import { watch } from './api.js';
+import { here } from './here.js';
 import { leaveWithUser, noteUser } from './identity.js';
 import { followLogout, logOut } from './logout.js';
 import { copy, say } from './talk.js';
@@ -53,7 +54,7 @@ export function frame(current, told = () => {}) {
   );
   const link = ([id, label]) =>
     h(
-      'a.to',
+      `a.to${{ recovery: '.of-moldau', history: '.of-node' }[id] ?? ''}`,
       { href: id, 'aria-current': id === current && 'page' },
       icon(id),
       label,
@@ -79,6 +80,7 @@ export function frame(current, told = () => {}) {
       h(
         'div.foot',
         {},
+        here.isReadOnly && h('span', {}, h('span.tag.warn', {}, 'Read-only')),
         h('span', {}, 'Clients connect to'),
         address,
         who,
@@ -88,8 +90,8 @@ export function frame(current, told = () => {}) {
   );
   // On a phone, the menu is wider than the screen. `scrollIntoView` would also move where the Tab key starts.
   const isPhone = matchMedia('(max-width: 720px)').matches;
-  const here = document.querySelector('.nav [aria-current]');
-  if (here && isPhone) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
+  const chosen = document.querySelector('.nav [aria-current]');
+  if (chosen && isPhone) chosen.closest('.nav').scrollLeft = chosen.getBoundingClientRect().left - innerWidth / 2;
   leaveWithUser();
   followLogout();
   watch('/api/summary', 2000, (summary) => {
@@ -160,7 +162,7 @@ addEventListener('keydown', (e) => {
   }
   if (Date.now() - lead < 900) {
     const page = PAGES.find((each) => each[2] === e.key);
-    if (page) location.href = page[0];
+    if (page && getComputedStyle($(`n-${page[0]}`).parentNode).display !== 'none') location.href = page[0];
     lead = 0;
   }
 });

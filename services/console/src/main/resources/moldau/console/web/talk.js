@@ -18,9 +18,11 @@ export async function copy(text, what = 'Copied') {
 export const command = (what, code) =>
   h(
     'button.cmd',
-    { onclick: () => copy(code), 'aria-label': `Copy: ${code}` },
+    // Inside a form, a button without a type would also submit it.
+    { type: 'button', onclick: () => copy(code), 'aria-label': `Copy: ${code}` },
     h('span.what', {}, what),
-    h('code', {}, code),
+    // A line must not break between the dashes of an option.
+    h('code', {}, code.split(/(?<= )(--?[a-zA-Z][\w-]{0,25})/).map((part, i) => (i % 2 ? h('span', {}, part) : part))),
     icon('copy'),
   );
 

@@ -68,7 +68,7 @@ export function partitions(info, told) {
     'section',
     {},
     h(
-      'div.bar.set-bar',
+      'div.bar.set-bar.changes',
       {},
       h('span.faint.grow', {}, 'Choose a partition to reassign it to other brokers.'),
       h('button.btn', { onclick: add }, 'Add partitions…'),

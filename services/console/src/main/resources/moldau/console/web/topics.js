@@ -5,6 +5,7 @@ import { bones, virtual } from './table.js';
 import { LATE_MS, frame } from './shell.js';
 import { post, watch, whyNot } from './api.js';
 import { moldau, script } from './commands.js';
+import { here } from './here.js';
 import { params, remember } from './address.js';
 import { counted } from './change.js';
 import { copy, form, say, state } from './talk.js';
@@ -25,6 +26,7 @@ const COLUMNS = [
 
 let topics = [],
   quiet = [],
+  areReadersKnown = false,
   shown = [],
   at = 0,
   hasMoved = false,
@@ -111,7 +113,7 @@ function row(i) {
     h(
       `span.cut.wide.${readers ? 'soft' : 'faint'}`,
       { title: readers },
-      readers || (t.internal ? 'the brokers' : 'none'),
+      readers || (t.internal ? 'the brokers' : areReadersKnown ? 'none' : '–'),
     ),
     h(
       `span.num${t.behindMs > LATE_MS ? '.warn' : readers ? '' : '.faint'}`,
@@ -185,7 +187,7 @@ function tools() {
         { onclick: () => copy([...chosen].join('\n'), 'Names copied') },
         'Copy names',
       ),
-      h('button.btn.risk', { onclick: plan }, 'Delete…'),
+      h('button.btn.risk.changes', { onclick: plan }, 'Delete…'),
       h('button.btn.bare', { 'aria-label': 'Clear selection', onclick: none }, icon('close')),
     ),
   );
@@ -227,8 +229,9 @@ function plan() {
         {},
         `${readers.join(', ')} still ${readers.length === 1 ? 'consumes' : 'consume'} these records.`,
       ),
+    here.isOtherKafka && h('p.soft', {}, 'The records are gone at once. This cannot be undone.'),
     h(
-      'p.soft',
+      'p.soft.of-moldau',
       {},
       'If the cluster keeps deleted topics, they are listed under ',
       h('a.link', { href: 'recovery' }, 'Recovery'),
@@ -334,6 +337,7 @@ function create() {
 
 function draw(found) {
   quiet = found.quiet;
+  areReadersKnown = found.readersKnown;
   topics = found.topics.filter((t) => !t.internal || params.get('all'));
   $('main').removeAttribute('aria-busy');
   $('empty')?.remove();
@@ -381,7 +385,7 @@ heads();
 $('main').setAttribute('aria-busy', 'true');
 $('rows').append(...bones(12, COLUMNS.length).map((r) => (r.classList.add('topics-cols'), r)));
 const refresh = watch('/api/topics', 3000, draw);
-if (params.get('new')) create();
+if (params.get('new') && !here.isReadOnly) create();
 
 addEventListener('keydown', (e) => {
   if (!list || (e.target.closest('input, dialog') && e.key !== 'ArrowDown')) return;

@@ -77,7 +77,7 @@ export function watchTransactions(box) {
       h('span.cut.faint', {}, [...new Set(places.map((each) => each.topic))].join(', ')),
       h('span.v.warn', {}, fmt.span(places[0].openMs / 1000)),
       h(
-        'button.btn.tiny.risk',
+        'button.btn.tiny.risk.changes',
         { 'data-row': true, 'data-key': `abort ${id}`, onclick: () => abort(places, look) },
         'Abort…',
       ),

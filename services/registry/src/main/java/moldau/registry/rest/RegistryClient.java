@@ -37,6 +37,11 @@ public final class RegistryClient {
         this.registry = registry;
     }
 
+    /// The registry's URL, with placeholders for its credentials; empty for the cluster's built-in registry.
+    public Optional<String> shownUrl() {
+        return registry instanceof RemoteRegistry remote ? Optional.of(remote.shownUrl()) : Optional.empty();
+    }
+
     /// The latest version of each subject.
     public List<SubjectVersion> latest(boolean withDeleted) {
         return latest(withDeleted, Function.identity());

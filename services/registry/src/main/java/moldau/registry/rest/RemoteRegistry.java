@@ -43,6 +43,10 @@ public final class RemoteRegistry implements Registry {
                 : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
     }
 
+    String shownUrl() {
+        return basic == null ? address : address.replaceFirst("://", "://USER:PASSWORD@");
+    }
+
     private static URI parse(String url) {
         String why = "";
         try {

@@ -62,6 +62,8 @@ final class ConsoleOfTwo implements AutoCloseable {
                 "controller.listener.names", "CONTROLLER", "log.dirs", home + "/second",
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "controller.quorum.bootstrap.servers", first.controller()));
+        settings.putAll(Map.of("share.coordinator.state.topic.num.partitions", "1",
+                "share.coordinator.state.topic.replication.factor", "1", "share.coordinator.state.topic.min.isr", "1"));
         second = RunningNode.of(settings, apache.describeCluster().clusterId().get());
         await(2, () -> apache.describeCluster().nodes().get().size());
         cluster = new CallerClients(first.address());
@@ -71,6 +73,10 @@ final class ConsoleOfTwo implements AutoCloseable {
 
     String address() {
         return console.address();
+    }
+
+    String bootstrap() {
+        return first.address();
     }
 
     /// With one partition on broker 1, which has a record of each of the last days: 0.5, 1.5, ... days old.
@@ -128,7 +134,7 @@ final class ConsoleOfTwo implements AutoCloseable {
     }
 
     /// Waits until both brokers know all that was changed: they hear of changes in order, so a later one tells.
-    private void settle() throws Exception {
+    void settle() throws Exception {
         var mark = new ConfigEntry("max.connections.per.ip", "" + ++marks);
         apache.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""),
                 List.of(new AlterConfigOp(mark, AlterConfigOp.OpType.SET)))).all().get();

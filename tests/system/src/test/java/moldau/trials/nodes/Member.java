@@ -140,7 +140,7 @@ public final class Member implements AutoCloseable {
     }
 
     /// Its cluster knows a user from the beginning, as by `--add-scram`; told to each controller alike.
-    Member knowing(String user, String password) {
+    public Member knowing(String user, String password) {
         ScramMechanism mechanism = ScramMechanism.SHA_512;
         byte[] salt = user.getBytes(StandardCharsets.UTF_8);
         byte[] salted = mechanism.salted(password, salt, ScramMechanism.ITERATIONS_MIN);

@@ -41,7 +41,11 @@ public final class LoneNode implements AutoCloseable {
 
     /// Starts a broker with the id 2 in this node's cluster.
     LoneNode secondBroker(Path dir) {
-        return new LoneNode(dir, Map.of("node.id", "2", "process.roles", "broker",
+        return anotherBroker(2, dir);
+    }
+
+    public LoneNode anotherBroker(int id, Path dir) {
+        return new LoneNode(dir, Map.of("node.id", "" + id, "process.roles", "broker",
                 "listeners", "PLAINTEXT://127.0.0.1:0", "broker.session.timeout.ms", "30000",
                 "controller.quorum.bootstrap.servers", controller()), this);
     }

@@ -1,5 +1,6 @@
 package moldau.cli.session;
 
+import java.util.Optional;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -7,6 +8,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.registry.rest.LocalRegistry;
+import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rule.RegistryError;
@@ -27,18 +29,22 @@ public final class RegistryOption {
 
     /// Asks nobody yet.
     public static RegistryClient open(Terminal terminal, Arguments given, ClusterClients cluster) {
+        return new RegistryClient(
+                remote(terminal, given, cluster).orElseGet(() -> new LocalRegistry(new SchemaStore(cluster::admin))));
+    }
+
+    /// The registry that the option, the variable or a saved login names.
+    public static Optional<Registry> remote(Terminal terminal, Arguments given, ClusterClients cluster) {
         String url = given.get(NAME, terminal.environment().getOrDefault(VARIABLE, ""));
         boolean isNamed = !url.isEmpty() || given.has(NAME);
         SavedLogin login = SavedLogin.of(cluster);
         String ofLogin = login == null ? "" : login.choices().registry();
         if (!ofLogin.isEmpty() && (!isNamed || url.equals(ofLogin))) {
-            return new RegistryClient(new RemoteRegistry(ofLogin, () -> login.token().value()));
+            return Optional.of(new RemoteRegistry(ofLogin, () -> login.token().value()));
         }
-        if (!isNamed) {
-            return new RegistryClient(new LocalRegistry(new SchemaStore(cluster::admin)));
-        }
+        if (!isNamed) return Optional.empty();
         try {
-            return new RegistryClient(new RemoteRegistry(url));
+            return Optional.of(new RemoteRegistry(url));
         } catch (IllegalArgumentException e) {
             throw given.grammar().misused(e.getMessage());
         }

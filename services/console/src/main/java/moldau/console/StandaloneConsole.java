@@ -1,0 +1,97 @@
+package moldau.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.console.api.Apis;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.HttpListener;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+
+/// The console of `moldau console`, which is a client of any Kafka cluster and acts as the user who started it.
+///
+/// It listens only on loopback, where the listener refuses foreign host names and the changes of other sites' pages.
+/// Other users of the machine reach loopback too. So a console that holds credentials serves only browsers that have
+/// opened its link, which has a random key.
+public final class StandaloneConsole implements AutoCloseable {
+    private static final String ENTRANCE = "/enter";
+    /// The values of `Sec-Fetch-Site` for a request of our own pages, and for an address that the user has typed.
+    private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
+
+    public enum Mode { READ_WRITE, READ_ONLY }
+
+    /// @param mayMove whether one of the next ports will do if this one is taken
+    /// @param commandOptions what a copied `moldau` command needs to connect, beside the address; without secrets
+    /// @param scriptOptions the same for Kafka's scripts
+    public record Setup(
+            int port, boolean mayMove, Mode mode, List<String> commandOptions, List<String> scriptOptions) {}
+
+    private final Mode mode;
+    private final Routes api;
+    /// Null if the console can do nothing that any user of this machine could not do without it.
+    private final String key;
+    private final Console console;
+
+    /// Asks the cluster what it runs, and starts to listen. The caller closes `cluster`.
+    ///
+    /// @throws IOException if it cannot listen on the port
+    public StandaloneConsole(CallerClients cluster, Setup setup) throws IOException {
+        mode = setup.mode;
+        boolean hasRegistryLogin = cluster.schemas().shownUrl().orElse("").contains("@");
+        key = cluster.isSecured() || hasRegistryLogin ? HttpListener.random() : null;
+        api = Apis.standalone(cluster, Map.of("isStandalone", true, "isReadOnly", mode == Mode.READ_ONLY,
+                "isOtherKafka", BrokerMake.isOtherKafka(cluster.quickAdmin()),
+                "commandOptions", setup.commandOptions, "scriptOptions", setup.scriptOptions));
+        console = Console.start("127.0.0.1", setup.port, setup.mayMove,
+                new Routes().get(ENTRANCE, this::enter).get("/api/*", this::answer).post("/api/*", this::answer));
+    }
+
+    /// What the user opens in a browser.
+    public String link() {
+        return console.address() + (key == null ? "" : ENTRANCE + "?key=" + key);
+    }
+
+    private void enter(Call call) throws IOException {
+        requireKey(call.query("key", null));
+        if (key != null) call.keep(cookieName(call), key);
+        call.lead("home");
+    }
+
+    private void answer(Call call) throws Exception {
+        // A page on another port of this machine counts as the same site, so the browser sends the cookie for it.
+        String site = call.header("Sec-Fetch-Site");
+        if (site != null && !OWN_SITES.contains(site)) throw new Refusal(403, "cross-origin requests are not allowed");
+        requireKey(call.bearerToken() != null ? call.bearerToken() : call.cookie(cookieName(call)));
+        if (mode == Mode.READ_ONLY && api.isChange(call)) {
+            throw new Refusal(403, "This console was started with --read-only.");
+        }
+        try {
+            api.answer(call);
+        } catch (Refusal e) {
+            // After a 401 a page goes to the login form, which this console does not have.
+            if (e.status() != 401) throw e;
+            throw new Refusal(403, "The cluster refuses the login of moldau console: " + e.getMessage());
+        }
+    }
+
+    private void requireKey(String given) {
+        if (key == null || given != null && MessageDigest.isEqual(key.getBytes(UTF_8), given.getBytes(UTF_8))) return;
+        throw new Refusal(403, "Open the link that moldau console printed when it started.");
+    }
+
+    /// Browsers keep cookies by host alone, and several consoles may run side by side.
+    private static String cookieName(Call call) {
+        return "moldau-console-" + call.port();
+    }
+
+    @Override
+    public void close() {
+        console.close();
+    }
+}

@@ -1,0 +1,68 @@
+package moldau.cli.console;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.LogProvider;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Stopping;
+import moldau.cli.terminal.Terminal;
+import moldau.console.Console;
+import moldau.console.StandaloneConsole;
+import moldau.console.StandaloneConsole.Mode;
+import moldau.http.CallerClients;
+import moldau.registry.store.SubjectNames;
+
+/// `moldau console`: serves the web console for the command's cluster until it is stopped.
+public final class ConsoleCommand {
+    private static final int PORT_MAX = 65_535;
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private ConsoleCommand() {}
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, RegistryOption.addTo(
+                Session.grammar("moldau console [--port port] [--read-only]")
+                        .value("--port", "port", "the port on 127.0.0.1 (default: 9080, or the next free one)")
+                        .flag("--read-only", "refuse every change")), words);
+        if (given == null) return Exit.OK;
+        int port = given.integer("--port", Console.PORT, 0);
+        if (port > PORT_MAX) throw given.grammar().misused("--port must be at most " + PORT_MAX);
+        var setup = new StandaloneConsole.Setup(port, !given.has("--port"),
+                given.has("--read-only") ? Mode.READ_ONLY : Mode.READ_WRITE,
+                ConsoleConnection.commandOptions(given), ConsoleConnection.scriptOptions(given));
+        LogProvider.install();
+        LogLevels.ofProcess().obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN"));
+        LogLevels.ofProcess().obey(terminal.environment());
+        return Session.run(terminal, given, null, cluster -> serve(terminal, given, cluster, setup));
+    }
+
+    private static int serve(
+            Terminal terminal, Arguments given, ClusterClients cluster, StandaloneConsole.Setup setup) {
+        Map<String, String> connection = ConsoleConnection.settings(cluster.settings());
+        try (var clients = new CallerClients(() -> connection, null)) {
+            // A wrong address or password is explained better here than on a page.
+            clients.knock();
+            RegistryOption.remote(terminal, given, cluster)
+                    .ifPresent(registry -> clients.withRegistry(() -> registry).schemas().level(SubjectNames.ALL));
+            try (var console = new StandaloneConsole(clients, setup); Stopping stopping = Stopping.onSignal()) {
+                terminal.out().println("The console for " + cluster.address() + " is at " + console.link());
+                terminal.out().println((setup.mode() == Mode.READ_ONLY ? "It is read-only."
+                        : "It acts with your permissions.") + " Ctrl-C stops it.");
+                terminal.out().flush();
+                while (!stopping.isAsked()) LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", e.getMessage()).hint("another port", "--port");
+        }
+        return Exit.OK;
+    }
+}

@@ -1,0 +1,2 @@
+/// `moldau console`: the web console for any Kafka cluster.
+package moldau.cli.console;
