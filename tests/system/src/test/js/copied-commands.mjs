@@ -222,7 +222,7 @@ async function groups () {
   await compare('messages?topic=bills&partition=1&offset=2', async it => {
     await it.press('Skip…')
     await it.choose('Group', "ann's group")
-    await it.dialog.getByText('also skips 2 earlier records').waitFor()
+    await it.dialog.getByText('also skips up to 2 earlier records').waitFor()
   }, offsets, /^0,3,0$/)
   await compare("group-settings?group=ann's group", async it => {
     await it.row('consumer.session.timeout.ms')
@@ -269,6 +269,10 @@ async function transactions () {
     await compare('cluster', it => it.page.locator('#transactions .lv', { hasText: topic }).getByText('Abort…').click(),
       `moldau consume ${topic} --from-beginning --exit --committed`, /^later\n$/)
   }
+  await prepare('echo last | moldau produce held', 'moldau group reset at-marker -t held --to 2')
+  await pasted.open('groups?group=at-marker')
+  await pasted.row('next held 0')
+  await pasted.page.getByText('partition 0, offset 3').waitFor()
   await pasted.open('messages?topic=held&partition=0&offset=0')
   const kcat = await pasted.copy(pasted.page.getByRole('button', { name: 'kcat' }))
   const hasKcat = execSync('command -v kcat || true').length > 0

@@ -46,6 +46,8 @@ final class RecordApi {
             Map.of("fetch.max.wait.ms", "10", "isolation.level", "read_committed");
     /// A page that follows a topic notices added partitions within this time.
     private static final Map<String, String> OF_NEWS = Map.of("metadata.max.age.ms", "3000");
+    private static final Map<String, String> OF_NEXT = Map.of("max.poll.records", "1");
+    private static final Duration NEXT_PATIENCE = Duration.ofSeconds(15);
 
     private final CallerClients cluster;
     private final Views views;
@@ -59,6 +61,7 @@ final class RecordApi {
         feeds.offer("/topics/{topic}/news", this::news);
         routes.get("/api/topics/{topic}/records", explained(this::read))
                 .postWithoutChange("/api/topics/{topic}/search", explained(this::read))
+                .get("/api/topics/{topic}/next", explained(this::next))
                 .get("/api/topics/{topic}/outcomes", explained(this::outcomes))
                 .get("/api/topics/{topic}/export", explained(this::export))
                 .postWithoutChange("/api/topics/{topic}/export", explained(this::export))
@@ -145,6 +148,31 @@ final class RecordApi {
         });
     }
 
+    /// The offset of a partition's first record at or after `offset`. The response has none if there is no such record.
+    private void next(Call call) throws IOException {
+        TopicPartition partition = onlyPartition(call);
+        long offset = call.number("offset", 0, 0, Long.MAX_VALUE);
+        long end = cluster.admin().offsets(List.of(partition), Admin.LATEST).get(partition);
+        RecordReader.Read first = null;
+        try (var _ = ReadBudget.SEARCHES.enter();
+                RecordReader reader = cluster.lookupReader(call.memory(), OF_NEXT).withoutContent()) {
+            Consumer consumer = reader.consumer();
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, offset);
+            long deadline = System.nanoTime() + NEXT_PATIENCE.toNanos();
+            while (first == null && consumer.position(partition) < end) {
+                if (System.nanoTime() - deadline > 0) throw new Refusal(503, "the next record was not found in time");
+                first = reader.next(Duration.ofMillis(100));
+            }
+        }
+        SmallAnswer.send(call, first == null ? Map.of() : Map.of("offset", Long.toString(first.record().offset())));
+    }
+
+    private TopicPartition onlyPartition(Call call) {
+        if (wanted(call).size() > 1) throw new Refusal(400, "Choose the partition of this offset.");
+        return partitions(call).getFirst();
+    }
+
     /// For the transactional records at `of`, which a page has got earlier.
     private void outcomes(Call call) throws IOException {
         var readable = new HashSet<>(partitions(call));
@@ -187,8 +215,8 @@ final class RecordApi {
         Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
         long offset = call.number("offset", -1, 0, Long.MAX_VALUE - 1);
         if (offset >= 0) {
-            if (wanted(call).size() > 1) throw new Refusal(400, "Choose the partition of this offset.");
-            return Map.of(partitions.getFirst(), Math.min(offset + 1, ends.get(partitions.getFirst())));
+            TopicPartition partition = onlyPartition(call);
+            return Map.of(partition, Math.min(offset + 1, ends.get(partition)));
         }
         long at = call.number("at", -1, 0, Long.MAX_VALUE);
         if (at < 0) return ends;

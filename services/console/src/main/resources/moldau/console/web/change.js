@@ -1,7 +1,7 @@
 /* The dialog of every change: what is asked, what will come of it, and the command that does the same. */
 import { h, put } from './dom.js';
 import { fmt } from './format.js';
-import { whyNot } from './api.js';
+import { RETRY_MS, whyNot } from './api.js';
 import { here } from './here.js';
 import { command, say } from './talk.js';
 import { refocus } from './rows.js';
@@ -26,6 +26,7 @@ export const shift = (from, to) =>
 /**
  * `fields` are [label, control]. `preview` is asked after each input and gives
  * `{ shows, shell, act, risky, pauses, run }`, without `run` while there is nothing to do; what it throws is shown.
+ * A preview with `isWaiting` is asked for again after a while.
  * `run` does what was shown and gives the words of success. Enter in a field never does what is risky:
  * it leads to the buttons, as it leads to what is shown if that `pauses`.
  */
@@ -62,6 +63,7 @@ export function change({ title, lead, fields = [], act, preview, done, isWide })
     put(go, shown?.act ?? act);
     go.className = `btn ${shown?.risky ? 'risk' : 'main-act'}`;
     go.disabled = !shown?.run;
+    if (shown?.isWaiting && box.open) timer = setTimeout(look, RETRY_MS);
   }
   function typed() {
     asked++;

@@ -171,7 +171,7 @@ function resetLink(p) {
 
 function recordLink({ topic, partition, at, records }, text) {
   if (!(records > 0)) return text;
-  const href = `messages?${new URLSearchParams({ topic, partition, offset: at, group: current })}`;
+  const href = `messages?${new URLSearchParams({ topic, partition, offset: at, orNext: 1, group: current })}`;
   return h('a.link', { href, 'data-key': `next ${topic} ${partition}`, title: 'Show the next record to read' }, text);
 }
 

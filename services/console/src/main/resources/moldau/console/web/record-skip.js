@@ -7,10 +7,10 @@ import { change, choice, counted, shift } from './change.js';
 import { planReset, resetWarnings } from './reset-plan.js';
 import { say } from './talk.js';
 
-/** `earlier` is how many unread records lie before the record, and null if the group has no offset. */
+/** `earlier` is how many unread offsets lie before the record, and null if the group has no offset. */
 function loss(earlier) {
   if (earlier === 0n) return h('p.soft', {}, 'Only this record is skipped. It stays in the topic.');
-  const what = earlier === null ? 'all earlier records' : counted(Number(earlier), 'earlier record');
+  const what = earlier === null ? 'all earlier records' : `up to ${counted(Number(earlier), 'earlier record')}`;
   return h('div.loss', {}, h('p', {}, h('b', {}, `The group also skips ${what}`), ' that it has not committed.'));
 }
 
@@ -24,6 +24,7 @@ async function preview(group, topic, { partition, offset }) {
     shows: [h('p', {}, shift(current, fmt.int(BigInt(then)))), loss(earlier), resetWarnings(plan)],
     shell: plan.command(),
     risky: true,
+    isWaiting: plan.members > 0,
     run: !plan.members && (() => plan.apply().then(() => `${group} continues at offset ${fmt.int(BigInt(then))}`)),
   };
 }
@@ -31,7 +32,11 @@ async function preview(group, topic, { partition, offset }) {
 export async function skipRecord(topic, record) {
   const answer = await get('/api/groups').catch((fault) => say(fault.message, 8000));
   if (!answer || document.querySelector('dialog[open]')) return;
-  const readers = answer.groups.filter((each) => each.topics.includes(topic) || !each.topics.length);
+  // A group that fails at its very first record has no offsets, and so no known topics.
+  const readers = [
+    ...answer.groups.filter((each) => each.topics.includes(topic)),
+    ...answer.groups.filter((each) => !each.topics.length),
+  ];
   if (!readers.length) return say(`No group that you can see reads ${topic}.`, 8000);
   const group = choice(readers.map((each) => each.name), params.get('group'));
   change({

@@ -108,6 +108,7 @@ export function records(info) {
       $('newer').hidden = true;
       $('rows').scrollTop = 0;
       told(page);
+      if (params.get('orNext')) goToNextIfAbsent();
       if (open > 0) list.reach(open);
       followFrom(page.before);
     } catch (fault) {
@@ -510,6 +511,15 @@ export function records(info) {
       setLive(false);
     }
     search();
+  }
+
+  /** A group's committed offset is often that of a transaction marker, or of a record that is gone. */
+  async function goToNextIfAbsent() {
+    remember({ orNext: '' });
+    if (!absence()) return;
+    const mine = asked;
+    const answer = await get(`${path}/next?${query({ offset })}`).catch((fault) => say(fault.message));
+    if (answer?.offset && mine === asked) goTo(answer.offset);
   }
 
   async function goToNewer() {

@@ -21,11 +21,12 @@ final class GroupReset {
     private GroupReset() {}
 
     static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Session.grammar("moldau group reset NAME --to offset | --by records"
+        Arguments given = Session.read(terminal, Session.grammar("moldau group reset NAME --to offset | --by offsets"
                 + " [--topic topic] [-p partition] [--dry-run | --yes]")
                 .value("--to", "offset", "the new offset: start, end, 42, -10 (before the end), +5 (after the start),"
                         + " @-1h or @2026-11-01")
-                .value("--shift-by,--by", "records", "shift the committed offsets: 1 skips a record, -100 goes back")
+                .value("--shift-by,--by", "offsets",
+                        "shift the committed offsets, such as by 1 or -100; transaction markers count too")
                 .value("-t,--topic", "topic", "reset only this topic; can be repeated")
                 .value("-p,--partition", "number,...", "reset only these partitions of one topic; can be repeated")
                 .flag("--dry-run", "show what would change, and change nothing")
