@@ -23,6 +23,7 @@ import org.snakeyaml.engine.v2.schema.FailsafeSchema;
 /// Turns YAML into [YamlValue]s. The library only parses: it creates no objects, and guesses no types.
 final class YamlReader {
     private static final String MERGE = "<<";
+    private static final int NO_BREAK_SPACE = 0xA0;
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
     private static final Set<Tag> TAGS =
             Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.NULL, Tag.SEQ, Tag.MAP);
@@ -46,10 +47,9 @@ final class YamlReader {
             if (documents.size() > 1) throw documents.get(1).problem("a second document begins: remove the '---'");
             return documents.getFirst();
         } catch (MarkedYamlEngineException e) {
-            throw syntaxProblem(e);
+            throw syntaxProblem(text, e);
         } catch (ReaderException e) {
-            int line = (int) text.codePoints().takeWhile(each -> each != e.getCodePoint())
-                    .filter(each -> each == '\n').count() + 1;
+            int line = firstLineWith(text, e.getCodePoint());
             throw new FileProblem(line, "YAML does not allow the character U+%04X; is the file saved as UTF-8?"
                     .formatted(e.getCodePoint()), null);
         } catch (YamlEngineException | NumberFormatException e) {
@@ -60,13 +60,20 @@ final class YamlReader {
     }
 
     /// The library's own message is not used, because it quotes the line, where somebody may have put a password.
-    private static FileProblem syntaxProblem(MarkedYamlEngineException e) {
+    private static FileProblem syntaxProblem(String text, MarkedYamlEngineException e) {
         String context = Objects.toString(e.getContext(), "");
         String where = e.getContextMark().map(it -> " (" + context + " from line " + (it.getLine() + 1) + ")")
                 .orElse("");
         String hint = (context + e.getProblem()).contains("alias") ? "; a text that begins with * needs quotes" : "";
+        if (text.indexOf(NO_BREAK_SPACE) >= 0) {
+            hint += "; line " + firstLineWith(text, NO_BREAK_SPACE) + " has a no-break space (U+00A0)";
+        }
         return new FileProblem(e.getProblemMark().map(it -> it.getLine() + 1).orElse(1),
                 "invalid YAML: " + e.getProblem() + where + hint, null);
+    }
+
+    private static int firstLineWith(String text, int character) {
+        return (int) text.codePoints().takeWhile(each -> each != character).filter(each -> each == '\n').count() + 1;
     }
 
     static boolean fitsRequest(String text) {

@@ -26,6 +26,7 @@ class ClusterFileTest {
             topics:|\ta: => 2 => invalid YAML
             topics:|  a:|    partitions: 1|   replicas: 1 => 4 => invalid YAML
             topics:|  a:|  b\1: => 3 => U+0001
+            topics:|  a:|    partitions:\u00a01|    replicas: 1 => 4 => line 3 has a no-break space
             topics: &t|  a: *t => 1 => alias of itself
             topics:|  - a => 1 => not a list
             topics:|  a b: => 2 => only ASCII
