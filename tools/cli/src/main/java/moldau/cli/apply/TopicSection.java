@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -60,6 +61,7 @@ final class TopicSection implements FileSection {
     public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
         Admin admin = cluster.admin();
         Map<String, Existing> existing = read(admin, name -> prunes || topics.containsKey(name));
+        Set<String> spared = prunes ? SparedTopics.among(existing.keySet(), admin) : Set.of();
         var plan = new ArrayList<PlannedChange>();
         topics.forEach((name, wanted) -> {
             if (existing.remove(name) instanceof Existing now) {
@@ -73,6 +75,11 @@ final class TopicSection implements FileSection {
         existing.forEach((name, now) -> {
             assert prunes : name;
             if (now.isMirrored) return;
+            if (spared.contains(name)) {
+                cluster.warnings().accept("topic " + name + " is not pruned, because a program seems to keep its state"
+                        + " there; moldau topic delete removes it");
+                return;
+            }
             plan.add(PlannedChange.of(section, List.of("- topic " + name), () -> admin.deleteTopic(name))
                     .losing("topic " + name + " is not listed, and is deleted with all records"));
         });

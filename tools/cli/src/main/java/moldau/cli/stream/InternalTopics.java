@@ -29,7 +29,7 @@ public final class InternalTopics {
         return own;
     }
 
-    static boolean isInternal(String topic) {
+    public static boolean isInternal(String topic) {
         return topic.endsWith(CHANGELOG) || topic.endsWith(REPARTITION) || isOfForeignKeys(topic);
     }
 
