@@ -4,17 +4,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 
 /// Where a group stands, according to its coordinator.
 ///
 /// @param offsets its committed offsets, or the start offsets of a share group
-/// @param assigned the partitions that its members read; empty for a share group
+/// @param assigned the partitions that its members read, or that a share group has ever been assigned
 /// @param members how many it has; -1 if that is unknown
 public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> offsets,
         Set<TopicPartition> assigned, int members) {
@@ -28,17 +31,34 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         return all.stream().map(each -> {
             GroupDescription described = active.get(each.group().groupId());
             return described != null ? of(each.group(), each.committed(), described)
-                    : new GroupPosition(each.group(), each.committed(), Set.of(), isEmpty(each.group()) ? 0 : -1);
+                    : new GroupPosition(each.group(), each.committed(), assignedToQueue(admin, each.group()),
+                            isEmpty(each.group()) ? 0 : -1);
         }).toList();
+    }
+
+    private static Set<TopicPartition> assignedToQueue(Admin admin, ListGroupsResponse.Group group) {
+        if (!group.groupType().equalsIgnoreCase(SHARE)) return Set.of();
+        try {
+            return ofQueue(admin, group.groupId()).assigned;
+        } catch (Refused _) {
+            // A group that has just been deleted must not hide the others.
+            return Set.of();
+        }
     }
 
     public static GroupPosition of(GroupDescription group, Map<TopicPartition, Groups.Committed> committed) {
         return of(ListGroupsResponse.Group.DEFAULT.withGroupId(group.group()), committed, group);
     }
 
-    public static GroupPosition ofQueue(String name, Map<TopicPartition, Groups.Committed> starts) {
+    /// Blocks.
+    public static GroupPosition ofQueue(Admin admin, String name) {
+        Map<TopicPartition, ShareGroups.Standing> all = admin.groups().shares().offsets(name, null);
+        var starts = new TreeMap<TopicPartition, Groups.Committed>();
+        all.forEach((each, it) -> {
+            if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
+        });
         return new GroupPosition(
-                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, Set.of(), -1);
+                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, all.keySet(), -1);
     }
 
     private static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
@@ -68,7 +88,7 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         return offsets.containsKey(partition) ? offsets.get(partition).offset() : PartitionLag.UNKNOWN;
     }
 
-    Set<TopicPartition> partitions() {
+    public Set<TopicPartition> partitions() {
         var all = new TreeSet<>(assigned);
         all.addAll(offsets.keySet());
         return all;

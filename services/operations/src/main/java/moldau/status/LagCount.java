@@ -2,13 +2,17 @@ package moldau.status;
 
 import static moldau.status.PartitionLag.UNKNOWN;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.ShareGroups;
@@ -21,10 +25,14 @@ import moldau.wire.message.MetadataResponse;
 /// The one definition of lag for commands, console, metrics and warnings: the records that wait for a group.
 ///
 /// - A consumer group lags from its committed offset, or from the log's start if that is later or nothing is committed.
-/// - A share group lags by its unfinished jobs, except those that are not due.
+/// - A share group lags by its unfinished jobs, except those that are not due. Where no worker has fetched yet, it lags
+///   from where its `share.auto.offset.reset` would begin.
 ///
 /// Every method blocks while brokers are asked.
 public final class LagCount {
+    private static final String RESET = "share.auto.offset.reset";
+    private static final String BY_DURATION = "by_duration:";
+
     private LagCount() {}
 
     /// Returns the lag of one group in each of its partitions.
@@ -77,7 +85,10 @@ public final class LagCount {
         try {
             var unfinished = admin.groups().shares().offsets(group, behind);
             var due = admin.groups().shares().dueJobs(group, behind);
+            Map<TopicPartition, Long> firsts = firstOffsets(admin, group,
+                    ofLog.stream().filter(each -> each.records() > 0 && each.offset() < 0).toList());
             return ofLog.stream().map(each -> each.records() <= 0 ? each
+                    : each.offset() < 0 ? from(firsts.get(each.partition()), each)
                     : ofQueue(each, unfinished.get(each.partition()), due.get(each.partition()))).toList();
         } catch (Refused | Unreachable e) {
             if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
@@ -91,6 +102,29 @@ public final class LagCount {
         if (hasFailed) return counted(lag, UNKNOWN, 0, UNKNOWN);
         if (due != null && due.dueJobs() >= 0) return counted(lag, due.dueJobs(), due.waitingJobs(), due.oldestDueMs());
         return counted(lag, Math.min(lag.records(), unfinished.lag()), 0, UNKNOWN);
+    }
+
+    /// Returns where a queue would begin in partitions without a start offset. It is empty if the caller may not know.
+    private static Map<TopicPartition, Long> firstOffsets(Admin admin, String group, List<PartitionLag> unstarted) {
+        if (unstarted.isEmpty()) return Map.of();
+        var configs = admin.configs(Admin.GROUP, List.of(group), List.of(RESET)).getOrDefault(group, List.of());
+        if (configs.isEmpty()) return Map.of();
+        String reset = configs.getFirst().value().strip().toLowerCase(Locale.ROOT);
+        var firsts = new HashMap<TopicPartition, Long>();
+        unstarted.forEach(each -> firsts.put(each.partition(), reset.equals("earliest") ? each.next() : each.end()));
+        if (!reset.startsWith(BY_DURATION)) return firsts;
+        long backMs = TimeUnit.MILLISECONDS.convert(Duration.parse(reset.substring(BY_DURATION.length())));
+        admin.offsets(firsts.keySet(), Math.max(0, System.currentTimeMillis() - backMs)).forEach((each, offset) -> {
+            if (offset >= 0) firsts.merge(each, offset, Math::min);
+        });
+        return firsts;
+    }
+
+    /// @param first null if it is unknown
+    private static PartitionLag from(Long first, PartitionLag lag) {
+        if (first == null) return counted(lag, UNKNOWN, 0, UNKNOWN);
+        var moved = new PartitionLag(lag.partition(), lag.offset(), first, lag.end(), UNKNOWN, 0, UNKNOWN, UNKNOWN);
+        return counted(moved, lag.end() - first, 0, UNKNOWN);
     }
 
     /// Returns the ends of all partitions that have a leader, in the topics that the groups read.

@@ -88,14 +88,16 @@ final class GroupApi {
     /// What a group's coordinator says.
     ///
     /// @param queue null unless it is a share group
-    private record Described(
-            GroupDescription group, Map<TopicPartition, Groups.Committed> committed, QueueFacts queue) {}
+    private record Described(GroupDescription group, GroupPosition position, QueueFacts queue) {}
 
     private Described described(String name) {
         Admin admin = cluster.admin();
         var share = admin.groups().shares().find(name);
-        if (share == null) return new Described(admin.groups().describe(name), admin.groups().committed(name), null);
-        return new Described(asConsumers(share), admin.groups().shares().starts(name), QueueFacts.of(admin, name));
+        if (share != null) {
+            return new Described(asConsumers(share), GroupPosition.ofQueue(admin, name), QueueFacts.of(admin, name));
+        }
+        GroupDescription group = admin.groups().describe(name);
+        return new Described(group, GroupPosition.of(group, admin.groups().committed(name)), null);
     }
 
     private void describe(Call call) throws IOException {
@@ -104,15 +106,15 @@ final class GroupApi {
         Described described = views.unlessOutage(topics, () -> described(name));
         if (described == null) throw new Refusal(503, "the group's coordinator, or a leader, does not respond");
         GroupDescription group = described.group;
-        Map<TopicPartition, Groups.Committed> committed = described.committed;
+        Map<TopicPartition, Groups.Committed> committed = described.position.offsets();
         var owners = new HashMap<TopicPartition, String>();
-        var all = new TreeSet<>(committed.keySet());
+        var all = new TreeSet<>(described.position.partitions());
         for (GroupDescription.Member member : group.members()) {
             for (TopicPartition each : member.assigned()) owners.put(each, member.id());
             all.addAll(member.assigned());
         }
         Map<TopicPartition, Long> ends = ends(all, topics);
-        Map<TopicPartition, PartitionLag> lags = lags(described, ends);
+        Map<TopicPartition, PartitionLag> lags = lags(described.position, ends);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
@@ -148,9 +150,7 @@ final class GroupApi {
         });
     }
 
-    private Map<TopicPartition, PartitionLag> lags(Described it, Map<TopicPartition, Long> ends) {
-        GroupPosition position = it.queue == null
-                ? GroupPosition.of(it.group, it.committed) : GroupPosition.ofQueue(it.group.group(), it.committed);
+    private Map<TopicPartition, PartitionLag> lags(GroupPosition position, Map<TopicPartition, Long> ends) {
         List<PartitionLag> counted = views.unlessOutage(() -> LagCount.of(cluster.admin(), position, ends));
         if (counted == null) return Map.of();
         List<PartitionLag> timed = views.unlessOutage(() -> {

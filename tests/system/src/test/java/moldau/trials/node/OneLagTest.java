@@ -26,6 +26,7 @@ import moldau.test.Moldau;
 import moldau.test.MoldauCluster;
 import moldau.wire.batch.Header;
 import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,7 +69,7 @@ class OneLagTest {
                 }
             }
         }
-        var position = GroupPosition.ofQueue("g", admin.groups().shares().starts("g"));
+        var position = GroupPosition.ofQueue(admin, "g");
         awaitLag(0, position);
         assertEquals(new LagTotal(0, false, 3 * PARTITIONS, 0, false, -1), LagTotal.of(LagCount.of(admin, position)));
 
@@ -90,6 +91,26 @@ class OneLagTest {
                 while (consumer.assignment().size() < PARTITIONS) consumer.poll(Duration.ofMillis(50));
                 awaitLag(3, GroupPosition.of(admin.groups().describe("g"), admin.groups().committed("g")));
             }
+        }
+    }
+
+    @Test
+    void aQueueThatHasNeverFetchedCountsFromWhereItWouldBegin() throws Exception {
+        write("old");
+        cluster.producer().send(new Event("jobs", 0, Event.NOW, null, null, List.of())).join();
+        var join = ShareGroupHeartbeatRequest.DEFAULT.withGroupId("g").withMemberId("idle")
+                .withSubscribedTopicNames(List.of("jobs"));
+        var links = admin.links();
+        ConsoleOfTwo.await(PARTITIONS, () -> {
+            links.await(links.ask(links.broker(admin.groups().coordinator("g").nodeId()), join));
+            return GroupPosition.ofQueue(admin, "g").partitions().size();
+        });
+        var position = GroupPosition.ofQueue(admin, "g");
+        assertEquals(Map.of(), position.offsets());
+        for (var each : Map.of("earliest", PARTITIONS + 1, "by_duration:PT1H", 1, "latest", 0).entrySet()) {
+            admin.alterConfigs(Admin.GROUP, "g",
+                    List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, each.getKey())));
+            awaitLag(each.getValue(), position);
         }
     }
 

@@ -1,15 +1,12 @@
 package moldau.cli.group;
 
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import moldau.base.Printable;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.client.Admin;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.status.DeadLetterSetup;
@@ -26,10 +23,11 @@ final class ShareGroupCommands {
     static int describe(Terminal terminal, ClusterClients cluster, ShareGroupDescribeResponse.Group group,
             boolean isJson) {
         var table = new Table("TOPIC", "PARTITION", "START", "LAG", "MEMBERS");
-        Map<TopicPartition, PartitionLag> lags = lags(cluster.admin(), group.groupId());
+        List<PartitionLag> lags = LagCount.of(cluster.admin(), GroupPosition.ofQueue(cluster.admin(), group.groupId()));
         String flaw = DeadLetterSetup.flaw(cluster.admin(), group.groupId());
         if (flaw != null) terminal.err().println("% " + Printable.escape(flaw));
-        lags.forEach((each, lag) -> {
+        lags.forEach(lag -> {
+            TopicPartition each = lag.partition();
             long members =
                     group.members().stream().filter(member -> ShareGroups.assigned(member).contains(each)).count();
             table.row(each.topic(), each.partition(), Group.dash(lag.offset()), Group.dash(lag.records()), members);
@@ -41,7 +39,7 @@ final class ShareGroupCommands {
                     .put("notDue", lag.notDue()).end());
         });
         if (isJson) return Exit.OK;
-        LagTotal total = LagTotal.of(lags.values());
+        LagTotal total = LagTotal.of(lags);
         terminal.out().println(group.groupId() + ": " + group.groupState() + ", members " + group.members().size()
                 + ", lag " + total.text() + ", share group at epoch " + group.groupEpoch()
                 + (total.notDue() > 0 ? ", " + total.notDue() + " not due" : ""));
@@ -49,17 +47,6 @@ final class ShareGroupCommands {
         terminal.out().println();
         table.print(terminal.out());
         return Exit.OK;
-    }
-
-    /// The lag is unknown in a partition that no worker has fetched from yet.
-    private static Map<TopicPartition, PartitionLag> lags(Admin admin, String group) {
-        ShareGroups shares = admin.groups().shares();
-        var lags = new TreeMap<TopicPartition, PartitionLag>();
-        shares.offsets(group, null).forEach((each, _) -> lags.put(each, PartitionLag.unknown(each, -1, -1)));
-        for (PartitionLag each : LagCount.of(admin, GroupPosition.ofQueue(group, shares.starts(group)))) {
-            lags.put(each.partition(), each);
-        }
-        return lags;
     }
 
     static int members(Terminal terminal, ShareGroupDescribeResponse.Group group, boolean isJson) {
