@@ -2,15 +2,19 @@ package moldau.status;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
 /// Finds a dead-letter topic that cannot take its letters. Brokers cannot refuse such a setting, because the topic may
-/// be created or changed later.
+/// be created or changed later, and so may the prefix that its name needs.
 public final class DeadLetterSetup {
-    private static final String TOPIC = "errors.deadletterqueue.topic.name";
+    public static final String TOPIC = "errors.deadletterqueue.topic.name";
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
+    private static final String PREFIX = "errors.deadletterqueue.topic.name.prefix";
+    private static final String DEFAULT_PREFIX = "dlq.";
 
     private DeadLetterSetup() {}
 
@@ -19,6 +23,9 @@ public final class DeadLetterSetup {
         try {
             String topic = setting(admin, Admin.GROUP, group, TOPIC);
             if (topic.isEmpty()) return null;
+            // The coordinator is asked, because another broker may be down while the group can still be described.
+            String ofName = flawOfName(admin, topic, () -> admin.groups().coordinator(group).nodeId());
+            if (ofName != null) return ofName;
             if (admin.topic(topic) == null) {
                 return "The dead-letter topic " + topic + " does not exist. Unless the brokers are set to create it,"
                         + " failed jobs are discarded. Create it with " + ENABLE + "=true.";
@@ -28,6 +35,24 @@ public final class DeadLetterSetup {
         } catch (Refused refused) {
             return refused.code() != Errors.INVALID_TOPIC_EXCEPTION ? null
                     : "Failed jobs are discarded, because " + TOPIC + " is not a valid topic name.";
+        }
+    }
+
+    /// Returns a sentence for the user if brokers write no dead letters to a topic of this name, or else null. Blocks.
+    public static String flawOfName(Admin admin, String topic) {
+        return topic.isBlank() ? null : flawOfName(admin, topic.strip(), () -> admin.describeCluster().brokers()
+                .stream().findFirst().orElseThrow(() -> new Unreachable("no broker is running")).brokerId());
+    }
+
+    private static String flawOfName(Admin admin, String topic, IntSupplier broker) {
+        try {
+            String prefix = setting(admin, Admin.BROKER, Integer.toString(broker.getAsInt()), PREFIX);
+            return topic.startsWith(prefix) ? null : "Failed jobs are discarded, because the dead-letter topic " + topic
+                    + " does not begin with '" + prefix + "'. Choose another name, or set the brokers' " + PREFIX + ".";
+        } catch (Refused | Unreachable e) {
+            if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
+            return topic.startsWith(DEFAULT_PREFIX) ? null : "Failed jobs are discarded unless the dead-letter topic "
+                    + topic + " begins with the brokers' " + PREFIX + ", which is '" + DEFAULT_PREFIX + "' by default.";
         }
     }
 

@@ -2,7 +2,6 @@ package moldau.broker.config;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.Problem;
@@ -12,9 +11,8 @@ import moldau.wire.Errors;
 final class GroupChecks {
     private GroupChecks() {}
 
-    static Problem check(ConfigLayers layers, Map<String, String> before, Map<String, String> after) {
+    static Problem check(ConfigLayers layers, Map<String, String> after) {
         String complaint = complaint(layers, after);
-        if (complaint.isEmpty()) complaint = deadLetterTopic(layers, before, after);
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_CONFIG, complaint);
     }
 
@@ -39,18 +37,6 @@ final class GroupChecks {
         }
         String bound = GroupBounds.complaint(layers.effective(), after, group);
         return bound.isEmpty() ? sessions(group) : bound;
-    }
-
-    /// A name that was stored earlier must not block changes of other settings.
-    private static String deadLetterTopic(ConfigLayers layers, Map<String, String> before, Map<String, String> after) {
-        Setting<String> setting = GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
-        Setting<String> prefixSetting = ShareGroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX;
-        String name = GroupConfigs.effective(layers, after).get(setting);
-        String prefix = layers.effective().get(prefixSetting);
-        boolean isUnchanged = Objects.equals(before.get(setting.key()), after.get(setting.key()));
-        if (isUnchanged || name.isEmpty() || name.startsWith(prefix)) return "";
-        return setting.key() + " must begin with '" + prefix + "', or the dead letters would be discarded. To allow '"
-                + name + "', set " + prefixSetting.key() + " for the whole cluster.";
     }
 
     private static String sessions(Settings group) {

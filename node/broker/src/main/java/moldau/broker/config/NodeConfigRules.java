@@ -62,7 +62,7 @@ public final class NodeConfigRules implements ConfigRules {
                 && !isUsable(resource.type(), each.getKey(), each.getValue()));
         return switch (resource.type()) {
             case ConfigResource.TOPIC -> TopicChecks.check(configs.layers(image), resource.name(), before, checked);
-            case ConfigResource.GROUP -> GroupChecks.check(configs.layers(image), before, checked);
+            case ConfigResource.GROUP -> GroupChecks.check(configs.layers(image), checked);
             case ConfigResource.CLIENT_METRICS -> ClientMetricsChecks.check(checked);
             default -> BrokerChecks.check(file, nodeId, image, resource, checked);
         };

@@ -27,13 +27,11 @@ class NodeConfigRulesTest {
     private final NodeConfigRules rules =
             new NodeConfigRules(node);
 
+    /// A restore or a mirror sets such a name, and a controller need not know the brokers' prefix.
     @Test
-    void aDeadLetterTopicNeedsThePrefixUnlessItWasStoredBefore() {
-        Map<String, String> wrong = Map.of("errors.deadletterqueue.topic.name", "jobs-dlq");
-        assertFalse(GroupChecks.check(ConfigLayers.of(node), Map.of(), wrong).isNone());
-        assertTrue(GroupChecks.check(ConfigLayers.of(node), wrong, wrong).isNone());
-        ConfigLayers any = ConfigLayers.of(node).with(Map.of("errors.deadletterqueue.topic.name.prefix", ""), Map.of());
-        assertTrue(GroupChecks.check(any, Map.of(), wrong).isNone());
+    void aDeadLetterTopicWithoutThePrefixIsAcceptedAsInKafka() {
+        Map<String, String> group = Map.of("errors.deadletterqueue.topic.name", "jobs-dlq");
+        assertTrue(GroupChecks.check(ConfigLayers.of(node), group).isNone());
     }
 
     @Test

@@ -11,6 +11,7 @@ import moldau.backup.BackupFailure;
 import moldau.backup.Inventory;
 import moldau.client.Unreachable;
 import moldau.registry.json.PlainJson;
+import moldau.status.DeadLetterSetup;
 import moldau.wire.inventory.StateKind;
 
 /// The section `groups`: the settings of queues and other groups. Their offsets are never touched.
@@ -27,6 +28,10 @@ final class GroupSection implements FileSection {
     @Override
     public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
         Map<String, Map<String, String>> existing = read(cluster);
+        groups.forEach((name, settings) -> {
+            String flaw = DeadLetterSetup.flawOfName(cluster.admin(), settings.value(DeadLetterSetup.TOPIC));
+            if (flaw != null) cluster.warnings().accept("group " + name + ": " + flaw);
+        });
         var wanted = new LinkedHashMap<>(groups);
         for (String name : prunes ? existing.keySet() : Set.<String>of()) {
             var unlisted = new YamlValue(name, section.line(), null);

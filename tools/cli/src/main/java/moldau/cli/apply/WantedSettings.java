@@ -44,6 +44,11 @@ final class WantedSettings {
         return text;
     }
 
+    /// Returns the empty text if the file does not have this setting.
+    String value(String key) {
+        return values.getOrDefault(key, "");
+    }
+
     /// The settings of a topic that is to be created.
     SortedMap<String, String> ofNew() {
         checkNames(Set.of());

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Printable;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -18,6 +19,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.status.DeadLetterSetup;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -92,7 +94,7 @@ final class KafkaConfigs {
                 return Exit.OK;
             }
             for (Entity each : entities(given, type, cluster)) {
-                if (given.has("--alter")) alter(terminal.out(), given, cluster.admin(), each);
+                if (given.has("--alter")) alter(terminal, given, cluster.admin(), each);
                 else if (exists(cluster, each)) describe(terminal.out(), given, cluster.admin(), each);
                 else terminal.out().println("The " + each.kind() + " '" + each.name()
                             + "' doesn't exist and doesn't have dynamic config.");
@@ -300,16 +302,19 @@ final class KafkaConfigs {
         return unset;
     }
 
-    private static void alter(PrintStream out, Arguments given, Admin admin, Entity entity) {
+    private static void alter(Terminal terminal, Arguments given, Admin admin, Entity entity) {
         Map<String, String> set = set(given);
         List<String> unset = unset(given);
         var changes = new ArrayList<Admin.ConfigOp>();
         set.forEach((key, value) -> changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
         for (String key : unset) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
         admin.alterConfigs(entity.type(), entity.name(), changes);
-        out.println("Completed updating "
+        terminal.out().println("Completed updating "
                 + (entity.name().isEmpty() ? "default config for " + entity.kind() + "s in the cluster."
                 : "config for " + entity.text() + "."));
+        if (entity.type() != Admin.GROUP || given.has("--bootstrap-controller")) return;
+        String flaw = DeadLetterSetup.flawOfName(admin, set.getOrDefault(DeadLetterSetup.TOPIC, ""));
+        if (flaw != null) terminal.err().println("Warning: " + Printable.escape(flaw));
     }
 
     /// `a=1,b=[x,y],c=`

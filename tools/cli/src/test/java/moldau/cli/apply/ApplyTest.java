@@ -37,13 +37,14 @@ class ApplyTest {
     private static final String LOSS = "--allow-data-loss";
 
     private final Map<String, String> variables = new HashMap<>(Map.of("SHOP_PASSWORD", "pä\"ss word"));
+    private final Map<String, String> moreSettings = new HashMap<>();
     @TempDir
     Path directory;
     private Server server;
 
     @BeforeEach
     void start() throws IOException {
-        server = Server.startDevelopment(Map.of(
+        var settings = new HashMap<>(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0,SASL_PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "listener.security.protocol.map",
                 "PLAINTEXT:PLAINTEXT,SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
@@ -51,6 +52,8 @@ class ApplyTest {
                 "log.dirs", Files.createTempDirectory(directory, "data").toString(), "moldau.durability", "replicated",
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users", "User:ANONYMOUS", "offsets.topic.num.partitions", "1", "log.retention.hours", "48"));
+        settings.putAll(moreSettings);
+        server = Server.startDevelopment(settings);
     }
 
     @AfterEach
@@ -194,6 +197,29 @@ class ApplyTest {
         assertEquals(empty, export());
         assertTrue(ok(moldau("", "schema get --id 1")).contains("Order"));
         ok(apply(ofGuide("yaml")));
+    }
+
+    @Test
+    void pruningSparesTheTopicsOfStreamsConnectAndWarnings() throws IOException {
+        stop();
+        moreSettings.put("moldau.warnings.topic", "alerts");
+        start();
+        ok(apply("topics: {alerts: , shop-totals-changelog: , shop-by-day-repartition: , etl-configs: , etl-offsets: ,"
+                + " etl-statuses: , order-status: }"));
+        Said pruned = apply("topics: {etl-offsets: }", "--prune", LOSS);
+        assertEquals("- topic order-status\n1 change made\n", ok(pruned));
+        assertTrue(pruned.err().contains("shop-totals-changelog is not pruned"), pruned.err());
+    }
+
+    @Test
+    void aDeadLetterTopicWithoutTheBrokersPrefixIsSetWithAWarning() throws IOException {
+        String file = "groups: {workers: {settings: {errors.deadletterqueue.topic.name: jobs-dlq}}}";
+        Said said = apply(file);
+        assertTrue(ok(said).contains("1 change made") && said.err().contains("not begin with 'dlq.'"), said.toString());
+        stop();
+        moreSettings.put("errors.deadletterqueue.topic.name.prefix", "jobs-");
+        start();
+        assertEquals("", apply(file).err());
     }
 
     @Test
