@@ -243,6 +243,8 @@ final class TlsConnection implements Connection, Connection.Events {
 
     private boolean work() {
         transition(EngineUse.ADVANCING, EngineUse.DELEGATED);
+        // Nothing empties the read buffer meanwhile, and the end of the connection must not overtake what is in it.
+        below.pauseReading(true);
         network.work().run(null, () -> {
             Runnable task;
             while ((task = engine.getDelegatedTask()) != null) task.run();
@@ -250,7 +252,7 @@ final class TlsConnection implements Connection, Connection.Events {
             transition(EngineUse.DELEGATED, EngineUse.IDLE);
             if (isClosed()) return;
             if (failure != null) fail(Reasons.of(failure));
-            else advance();
+            else goOn();
         });
         return false;
     }
@@ -538,7 +540,7 @@ final class TlsConnection implements Connection, Connection.Events {
         }
         if (!opened.isEmpty()) deliver();
         advance();
-        if (!isClosed() && !paused) below.pauseReading(false);
+        if (!isClosed() && !paused && engineUse != EngineUse.DELEGATED) below.pauseReading(false);
     }
 
     @Override

@@ -28,6 +28,7 @@ final class HandshakeTest {
     private static final Authority OURS = new Authority("CN=Ours");
     private static final Authority STRANGERS = new Authority("CN=Strangers");
     private static final Wish NODE = Wish.of("CN=node", "127.0.0.1");
+    private static final int RECORD_BYTES = 16 << 10;
 
     private final OsStage stage = new OsStage();
     private volatile String atListener = "";
@@ -128,35 +129,56 @@ final class HandshakeTest {
         Loop loop = stage.world().loops().data(0);
         var ends = new CopyOnWriteArrayList<Eager>();
         Network.Listener listener = network.listen(new Endpoint("127.0.0.1", 0), new Loop[] {loop}, _ -> {
-            ends.add(new Eager());
+            ends.add(new Eager(RECORD_BYTES));
             return ends.getLast();
         });
 
         // The second connection resumes the session, so that the client has the last word of the handshake.
         for (int i = 1; i <= 2; i++) {
-            var client = new Eager();
+            var client = new Eager(RECORD_BYTES);
             ends.add(client);
             network.connect(listener.endpoint(), loop, client);
             int count = 2 * i;
             stage.until(() -> ends.stream().filter(Eager::isDone).count() == count);
         }
-        for (Eager each : ends) assertEquals(Eager.BYTES, each.receivedBytes, each.trouble);
+        for (Eager each : ends) assertEquals(RECORD_BYTES, each.receivedBytes, each.trouble);
         listener.close();
     }
 
-    /// Sends a full record as soon as it can, and counts what the other end sends.
+    /// In TLS 1.3 the client's handshake ends first, so its data arrives while a worker still checks its certificate.
+    @Test
+    void aLargeRequestMayFollowTheClientsCertificateAtOnce() {
+        int bytes = 8 * RECORD_BYTES;
+        Network network = network(key(OURS, NODE), ClientCertificate.REQUIRED);
+        Loop loop = stage.world().loops().data(0);
+        var server = new Eager(bytes);
+        var client = new Eager(bytes);
+        Network.Listener listener = network.listen(new Endpoint("127.0.0.1", 0), new Loop[] {loop}, _ -> server);
+
+        network.connect(listener.endpoint(), loop, client);
+        stage.until(() -> server.isDone() && client.isDone());
+
+        assertEquals(List.of(bytes, bytes), List.of(server.receivedBytes, client.receivedBytes));
+        listener.close();
+    }
+
+    /// Sends its bytes as soon as it can, and counts what the other end sends.
     private static final class Eager implements Connection.Events {
-        static final int BYTES = 16 << 10;
+        final int bytes;
         volatile int receivedBytes;
         volatile String trouble;
 
+        Eager(int bytes) {
+            this.bytes = bytes;
+        }
+
         boolean isDone() {
-            return receivedBytes == BYTES || trouble != null;
+            return receivedBytes == bytes || trouble != null;
         }
 
         @Override
         public void onOpen(Connection it) {
-            it.send(ByteBuffer.allocate(BYTES));
+            it.send(ByteBuffer.allocate(bytes));
         }
 
         @Override
