@@ -434,7 +434,7 @@ public final class Consumer implements AutoCloseable {
     }
 
     public void pause(Collection<TopicPartition> partitions) {
-        for (TopicPartition each : partitions) fetching.reading(each).paused = true;
+        for (TopicPartition each : partitions) fetching.reading(each).pause();
     }
 
     public void resume(Collection<TopicPartition> partitions) {

@@ -67,6 +67,11 @@ public final class Leaders {
         return picture.topics().get(name);
     }
 
+    /// Returns the same object for as long as no leader, topic or broker has changed.
+    public Object version() {
+        return picture;
+    }
+
     /// The topic with an id; null if it is not one of ours.
     public String nameOf(Uuid id) {
         return picture.names().get(id);

@@ -32,7 +32,7 @@ public final class CommittedOffsetLookup {
     public void ask() {
         var missing = new ArrayList<ReadPosition>();
         long nowMs = context.links().nowMs();
-        for (ReadPosition each : fetcher.readings()) {
+        for (ReadPosition each : fetcher.activeReadings()) {
             if (each.wantsCommitted && !each.asking && nowMs >= each.notBeforeMs) missing.add(each);
         }
         if (missing.isEmpty()) return;

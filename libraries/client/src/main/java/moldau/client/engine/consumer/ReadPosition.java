@@ -69,9 +69,32 @@ public final class ReadPosition {
     private WantedOffset wanted;
     private long bytesRead;
     private boolean isUnpacking;
+    /// Null unless the partition is quiet, as [ActivePartitions] defines it.
+    private Runnable onWake;
 
     ReadPosition(TopicPartition partition) {
         this.partition = partition;
+    }
+
+    void onWake(Runnable task) {
+        assert onWake == null : partition + " is quiet already";
+        onWake = task;
+    }
+
+    /// Has the next poll look at the partition.
+    void wake() {
+        if (onWake != null) onWake.run();
+        onWake = null;
+    }
+
+    public void pause() {
+        paused = true;
+        wake();
+    }
+
+    /// Whether there is nothing to do but to repeat the last fetch.
+    boolean onlyAwaitsRecords(long nowMs) {
+        return isSure() && wantsMore(nowMs) && !hasChunk() && doubt == null && wanted.offset() == position;
     }
 
     public boolean hasPosition() {
@@ -256,6 +279,7 @@ public final class ReadPosition {
 
     /// What came is fetched again, from where the reading is.
     void discard() {
+        wake();
         // A deserializer that seeks is in the middle of the first chunk, whose bytes have to stay as they are.
         if (!isUnpacking) chunks.forEach(FetchedBatches::release);
         chunks.clear();

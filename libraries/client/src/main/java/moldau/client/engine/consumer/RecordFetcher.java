@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import moldau.base.Checks;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -71,7 +72,8 @@ public final class RecordFetcher {
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
     /// A copy for other threads.
     private volatile Map<TopicPartition, ReadPosition> assigned = Map.of();
-    private final Map<Integer, FetchSession<WantedOffset>> sessions = new HashMap<>();
+    private final ActivePartitions active = new ActivePartitions(readings.values());
+    private final Map<Integer, BrokerSession> sessions = new HashMap<>();
     private final Set<Integer> underWay = new HashSet<>();
     private final Records records = new Records();
     /// Null unless the shape limits memory.
@@ -111,7 +113,9 @@ public final class RecordFetcher {
     ///
     /// @return the new ones, without a position
     public List<ReadPosition> assign(Collection<TopicPartition> partitions) {
-        readings.keySet().retainAll(new HashSet<>(partitions));
+        var kept = new HashSet<>(partitions);
+        active.retain(kept);
+        readings.keySet().retainAll(kept);
         troubles.keySet().retainAll(readings.keySet());
         var added = new ArrayList<ReadPosition>();
         for (TopicPartition each : partitions) {
@@ -119,6 +123,7 @@ public final class RecordFetcher {
             ReadPosition reading = new ReadPosition(each);
             reading.isSubscribed = isSubscribed.test(each.topic());
             readings.put(each, reading);
+            active.add(reading);
             added.add(reading);
         }
         assigned = new HashMap<>(readings);
@@ -129,6 +134,7 @@ public final class RecordFetcher {
     /// Hands out records of these topics only, whatever is assigned.
     void subscribe(Predicate<String> topics) {
         isSubscribed = topics;
+        active.wakeAll();
         for (ReadPosition each : readings.values()) each.isSubscribed = topics.test(each.partition.topic());
     }
 
@@ -167,6 +173,11 @@ public final class RecordFetcher {
         return readings.values();
     }
 
+    /// As [ActivePartitions#list].
+    List<ReadPosition> activeReadings() {
+        return active.list();
+    }
+
     boolean reads(ReadPosition reading) {
         return readings.get(reading.partition) == reading;
     }
@@ -184,7 +195,7 @@ public final class RecordFetcher {
     public void beginTheRest() {
         truncation.tell();
         List<TopicPartition> lacking = null;
-        for (ReadPosition each : readings.values()) {
+        for (ReadPosition each : active.list()) {
             if (!each.isNowhere() || beginByPolicy(each)) continue;
             if (lacking == null) lacking = new ArrayList<>();
             lacking.add(each.partition);
@@ -278,11 +289,7 @@ public final class RecordFetcher {
     /// From the one after that which was read last.
     private List<ReadPosition> inTurn() {
         ReadPosition inBatch = bounded == null ? null : bounded.inBatch();
-        if (inBatch != null) return List.of(inBatch);
-        if (readings.size() == 1) return List.of(readings.firstEntry().getValue());
-        var order = new ArrayList<ReadPosition>(readings.tailMap(lastRead, false).values());
-        order.addAll(readings.headMap(lastRead, true).values());
-        return order;
+        return inBatch != null ? List.of(inBatch) : active.after(lastRead);
     }
 
     /// What came next of a partition is damaged: nothing of it is passed over.
@@ -316,7 +323,9 @@ public final class RecordFetcher {
         var lookUps = new LinkedHashMap<Integer, List<LookUp>>();
         var doubts = new LinkedHashMap<Integer, List<TruncationCheck.Doubt>>();
         var unknown = new ArrayList<String>();
-        for (ReadPosition each : readings.values()) {
+        active.refresh(leaders.version(), nowMs);
+        assert !Checks.ALL || active.missesNothing(nowMs) : "I101: a poll would skip a partition that has changed";
+        for (ReadPosition each : active.list()) {
             if (nowMs < each.notBeforeMs && each.failures > 0) searchDuringBackoff(each, nowMs, unknown);
             if (nowMs < each.notBeforeMs || each.doubt != null) continue;
             boolean lookUp = !each.hasPosition() && each.beginAt != null && !each.asking;
@@ -346,6 +355,9 @@ public final class RecordFetcher {
         lookUps.forEach(starts::ask);
         ends.ask();
         doubts.forEach(truncation::ask);
+        sessions.forEach((broker, session) -> {
+            if (!session.quiet.isEmpty() && !underWay.contains(broker)) fetches.putIfAbsent(broker, List.of());
+        });
         if (bounded == null || bounded.drain()) fetches.forEach(this::fetch);
     }
 
@@ -424,10 +436,7 @@ public final class RecordFetcher {
     }
 
     private void fetch(int broker, List<WantedOffset> ready) {
-        List<WantedOffset> wanted = bounded == null ? ready : bounded.choose(ready);
-        FetchSession<WantedOffset> session = sessions.computeIfAbsent(broker, _ -> new FetchSession<>());
-        boolean haveIds = true;
-        for (var each : wanted) haveIds &= !each.topicId().isZero();
+        BrokerSession session = sessions.computeIfAbsent(broker, _ -> new BrokerSession());
         underWay.add(broker);
         var request = FetchRequest.DEFAULT
                 .withMaxWaitMs(settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS))
@@ -435,13 +444,20 @@ public final class RecordFetcher {
                 .withMaxBytes(settings.get(ConsumerSettings.FETCH_MAX_BYTES))
                 .withIsolationLevel(isolation)
                 .withRackId(settings.get(ConsumerSettings.CLIENT_RACK));
-        request = session.request(request, wanted, settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES));
-        short versionMax = haveIds ? Short.MAX_VALUE : WITHOUT_IDS_MAX;
+        request = session.request(request, bounded == null ? ready : bounded.choose(ready),
+                settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES));
+        List<WantedOffset> wanted = session.wanted();
+        short versionMax = session.hasTopicIds() ? Short.MAX_VALUE : WITHOUT_IDS_MAX;
         if (bounded != null) {
             fetchBounded(broker, wanted, bounded.limited(request, wanted), versionMax);
             return;
         }
         long sentMs = links.nowMs();
+        for (WantedOffset each : ready) {
+            ReadPosition reading = readings.get(each.of);
+            boolean isQuiet = reading.onlyAwaitsRecords(sentMs) && reading.askedLeader == leaders.leader(each.of);
+            if (isQuiet) active.makeQuiet(reading, each, session);
+        }
         links.ask(role(broker, wanted), request, versionMax)
                 .whenComplete((answer, failure) -> {
                     long tookMs = links.nowMs() - sentMs;
@@ -473,7 +489,7 @@ public final class RecordFetcher {
     private void fetched(
             int broker, List<WantedOffset> wanted, FetchResponse answer, Throwable failure, long tookMs) {
         underWay.remove(broker);
-        FetchSession<WantedOffset> session = sessions.get(broker);
+        FetchSession<WantedOffset> session = sessions.get(broker).session;
         if (failure != null) {
             session.reset();
             if (!(failure instanceof Unreachable)) throw unexpected(failure);
@@ -530,6 +546,7 @@ public final class RecordFetcher {
 
     /// What failed is tried again later, and with the leader.
     void holdBack(ReadPosition reading, String why) {
+        reading.wake();
         troubles.put(reading.partition, why);
         reading.near = ReadPosition.NOBODY;
         reading.notBeforeMs = links.nowMs() + links.patience().retry().ms(++reading.failures, links.random());
@@ -545,6 +562,7 @@ public final class RecordFetcher {
         ReadPosition reading = readings.get(wanted.of);
         // Moved meanwhile: what came belongs elsewhere.
         if (reading == null || !reading.awaits(wanted)) return null;
+        reading.wake();
         short error = row.errorCode();
         if (error == Errors.NONE) {
             recovered(reading);

@@ -6,8 +6,10 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import moldau.base.Checks;
 import moldau.client.Event;
 import moldau.client.Receipt;
 import moldau.client.net.Leaders;
@@ -21,6 +23,8 @@ final class Accumulator {
     private final Partitioning partitioning;
     private final LongSupplier nowNanos;
     private final Map<String, Map<Integer, BatchQueue>> lanes = new HashMap<>();
+    /// The lanes that have had a batch since [#busyLanes] was last called.
+    private final Map<String, Map<Integer, BatchQueue>> busy = new HashMap<>();
     private final LinkedHashSet<ProducerBatch> alive = new LinkedHashSet<>();
     private final SpareBuilders builders = new SpareBuilders();
     /// Batches that are over, in the order in which their receipts are to hear of it.
@@ -43,9 +47,17 @@ final class Accumulator {
         this.partitioning = partitioning;
     }
 
-    /// The ways to all partitions, by topic.
-    Collection<Map.Entry<String, Map<Integer, BatchQueue>>> lanes() {
-        return lanes.entrySet();
+    /// The lanes that have batches, by topic. A producer pays nothing for partitions that it no longer writes to.
+    Collection<Map.Entry<String, Map<Integer, BatchQueue>>> busyLanes() {
+        for (var ofTopic : busy.values()) {
+            ofTopic.values().removeIf(lane -> {
+                lane.isListed = !lane.isIdle();
+                return !lane.isListed;
+            });
+        }
+        busy.values().removeIf(Map::isEmpty);
+        assert !Checks.ALL || alive.stream().allMatch(each -> each.lane.isListed) : "I101: a batch would never be sent";
+        return busy.entrySet();
     }
 
     /// Of the batches that are neither written nor given up.
@@ -161,6 +173,8 @@ final class Accumulator {
         if (isFull) lane.seal();
         boolean opens = lane.filling == null;
         if (opens) {
+            if (!lane.isListed) busy.computeIfAbsent(lane.topic(), _ -> new TreeMap<>()).put(lane.partition(), lane);
+            lane.isListed = true;
             BatchBuilder builder = builders.take();
             lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
             // Behind several that wait it will be filled; else most batches are small.

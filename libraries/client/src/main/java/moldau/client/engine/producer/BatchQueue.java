@@ -30,6 +30,8 @@ final class BatchQueue {
     boolean isBegun;
     /// A batch was refused as too large, so none grows beyond `batch.size` again.
     boolean isNarrow;
+    /// Whether it is among [Accumulator#busyLanes].
+    boolean isListed;
 
     BatchQueue(String topic, int partition) {
         this.at = new TopicPartition(topic, partition);

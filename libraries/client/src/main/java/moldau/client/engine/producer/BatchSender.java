@@ -120,10 +120,9 @@ final class BatchSender {
         var departures = new Departures(nowNanos);
         List<ProducerBatch> late = new ArrayList<>();
         long nextNanos = tendHeld(nowNanos, late);
-        for (var ofTopic : gathered.lanes()) {
+        for (var ofTopic : gathered.busyLanes()) {
             Leaders.Topic topic = leaders.topic(ofTopic.getKey());
             for (BatchQueue lane : ofTopic.getValue().values()) {
-                if (lane.isIdle()) continue;
                 lane.sealIfFull(limits);
                 nextNanos = Math.min(nextNanos, lane.tend(nowNanos, lingerNanos, limits.deliveryNanos(), late));
                 ProducerBatch first = lane.ready.peekFirst();
