@@ -245,6 +245,7 @@ public final class LogOpener {
         } else {
             strays.setUnfinishedCopyAside(wanted, directory);
         }
+        long lostEnd = directory.endOfVanished(wanted.name());
         if (found || promote(wanted.name(), directory)) {
             OpeningHints hints = directory.hints(wanted.name(), nowMs);
             Log log = directory.logs().open(bench, hints, wanted.name(), settings);
@@ -263,9 +264,10 @@ public final class LogOpener {
             log.stray(log.topicId() == null ? Uuid.ZERO : log.topicId());
             places.madeWay(wanted.name(), directory);
             strays.added();
+            // After a clean shutdown the controller still counts on these records, so the empty log must not lead.
+            if (log.topicId() == null && hints.clean()) lostEnd = log.endOffset();
         }
         if (isOccupied(directory, wanted)) return null;
-        long lostEnd = directory.endOfVanished(wanted.name());
         directory.noted().forget(wanted.name());
         Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), settings, nowMs);
         log.losses().expectEnd(lostEnd);

@@ -99,6 +99,16 @@ class LostFilesTest extends ReplicasFixture {
         assertAllServe(all);
     }
 
+    @Test
+    void aLogThatHasLostItsTopicIdDoesNotEmptyTheOtherReplicas() {
+        create();
+        List<String> all = write(0, 60);
+        stop(3, 2, 1);
+        disk(1).delete(LOG.child("partition.metadata"));
+        start(1, 2, 3);
+        assertAllServe(all);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 40})
     void aTransactionIndexIsRebuilt(int laterRecords) {
