@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.Task;
 import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.config.TopicSettings;
 import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Component;
@@ -14,10 +15,12 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.RetentionHolds;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.StateAnswer;
 import moldau.state.share.StateQuestion;
+import moldau.wire.mirror.TopicMirror;
 
 /// Makes retention wait for the jobs that share groups are holding back. On the shard's loop.
 ///
@@ -25,11 +28,16 @@ import moldau.state.share.StateQuestion;
 /// what has to stay. Every replica does that by itself, from the share coordinator and its own log. So nothing is
 /// stored, and jobs are also kept while no worker runs and on the followers that may lead next.
 public final class QueueRetention implements RetentionHolds, Component {
+    /// A mirror copies the groups every few seconds, so they have arrived well within this time.
+    private static final long MIRRORED_GROUPS_MS = 60_000;
+
     private final Shard shard;
     private final ShareGroupConfigs configs;
     private final ShareStates states;
     private final GuardedJob job;
     private final Map<Partition, Check> checks = new HashMap<>();
+    /// When each mirrored partition first had expired records.
+    private final Map<Partition, Long> firstExpiryMs = new HashMap<>();
     /// They run one at a time, because each may hold a piece of a log in memory.
     private final ArrayDeque<Task> searches = new ArrayDeque<>();
 
@@ -53,6 +61,7 @@ public final class QueueRetention implements RetentionHolds, Component {
 
     @Override
     public long deletableBefore(Partition partition, long expiredEnd, Task again) {
+        if (awaitsGroups(partition)) return 0;
         List<String> groups =
                 shard.image().topic(CoordinatorTopics.SHARES) == null ? List.of() : configs.delayingGroups();
         if (groups.isEmpty()) {
@@ -74,6 +83,18 @@ public final class QueueRetention implements RetentionHolds, Component {
             job.run(() -> groups.forEach(each -> ask(partition, check, each)));
         }
         return 0;
+    }
+
+    /// Mirrors and restores copy records before the state of their groups. Jobs that the source has kept beyond their
+    /// retention are already expired when they arrive, and nothing holds them yet.
+    private boolean awaitsGroups(Partition partition) {
+        var settings = shard.image().config(ConfigResource.topic(partition.name().topic()));
+        if (TopicMirror.of(settings::get) != null) {
+            long nowMs = shard.clock().nowMs();
+            return nowMs - firstExpiryMs.computeIfAbsent(partition, _ -> nowMs) < MIRRORED_GROUPS_MS;
+        }
+        // A restore sets the groups' settings first.
+        return settings.has(TopicSettings.MOLDAU_RESTORE_FROM.key()) && !configs.delayingGroups().isEmpty();
     }
 
     private void ask(Partition partition, Check check, String group) {
@@ -112,6 +133,7 @@ public final class QueueRetention implements RetentionHolds, Component {
     @Override
     public void applied(ClusterDelta delta) {
         checks.keySet().removeIf(Partition::isGone);
+        firstExpiryMs.keySet().removeIf(Partition::isGone);
     }
 
     @Override

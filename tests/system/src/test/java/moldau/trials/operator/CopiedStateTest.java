@@ -130,6 +130,26 @@ class CopiedStateTest {
     }
 
     @Test
+    void aDelayedJobBeyondItsRetentionOutlastsAMirrorAndARestore() {
+        var eager = Map.of("log.retention.check.interval.ms", "20", "log.initial.task.delay.ms", "0");
+        var mirrored = new OperatedSite(at.universe, "mirrored", 1, eager);
+        var restored = new OperatedSite(at.universe, "restored", 1, eager);
+        assertEquals(Errors.NONE, queue.add(source, true));
+        set(source, Admin.TOPIC, QueueLoad.TOPIC, "retention.ms", "10");
+
+        mirrorTo(mirrored);
+        at.must(source, "backup", LOCATION);
+        at.must(restored, "restore", LOCATION);
+        pass(70_000);
+
+        var jobs = new TopicPartition(QueueLoad.TOPIC, 0);
+        for (OperatedSite each : List.of(source, mirrored, restored)) {
+            assertEquals(Map.of(jobs, 0L), each.admin.offsets(List.of(jobs), Admin.EARLIEST), each::toString);
+            assertEquals(Map.of(jobs, 1L), each.admin.offsets(List.of(jobs), Admin.LATEST), each::toString);
+        }
+    }
+
+    @Test
     void aFailbackLiftsTheFence() {
         mirrorTo(small);
         at.must(small, "mirror", "promote", "m", "--fence-source");
