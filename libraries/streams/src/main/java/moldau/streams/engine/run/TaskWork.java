@@ -33,6 +33,8 @@ final class TaskWork {
     private static final int MANY_RECORDS = 500;
     /// Without transactions, pending store changes are written when they reach this size, even before a commit.
     private static final long PERSIST_BYTES = 8 << 20;
+    /// Queries that wait for a cache flush shorten the commit interval to this.
+    private static final long AWAITED_COMMIT_MS = 1_000;
 
     private final Application application;
     private final ThreadListener watch;
@@ -264,9 +266,15 @@ final class TaskWork {
 
     void commitInTime() {
         if (!application.config().exactlyOnce() && isFull()) committer.persist(tasks.all());
-        boolean isWanted = clock.nowMs() >= commitAtMs || isFull() || isCommitRequested();
+        boolean isWanted = clock.nowMs() >= commitAtMs || isFull() || isCommitRequested() || isFlushDue();
         if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
         purger.purge();
+    }
+
+    private boolean isFlushDue() {
+        if (clock.nowMs() < commitAtMs - commitMs + AWAITED_COMMIT_MS) return false;
+        for (HeldTask each : tasks.all()) if (each.isRunning() && each.task.isFlushAwaited()) return true;
+        return false;
     }
 
     /// Closes the processors of running tasks that are revoked or whose input partitions change.

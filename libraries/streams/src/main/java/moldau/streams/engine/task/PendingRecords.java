@@ -25,6 +25,7 @@ final class PendingRecords {
     /// The caches before each store, in the order in which changes pass them. A query that reads them in that order
     /// cannot miss a change that moves on meanwhile.
     private final Map<String, Set<HeldOffsets>> upstream = new ConcurrentHashMap<>();
+    private volatile boolean isFlushAwaited;
 
     /// Returns where an input shows the offset that is being processed, or [#NONE].
     AtomicLong inProcess(TopicPartition input) {
@@ -42,18 +43,36 @@ final class PendingRecords {
             if (!(node instanceof TopologyNode.Worker) || Collections.disjoint(node.parents(), reached)) continue;
             reached.add(node.name());
             for (String later : sub.storesOf(node.name())) {
-                if (later.equals(store)) continue;
+                if (later.equals(store) || !node.name().equals(writerOf(sub, later))) continue;
                 upstream.computeIfAbsent(later, _ -> new CopyOnWriteArraySet<>()).add(cache(store));
                 cache(store).feeds(cache(later));
             }
         }
     }
 
+    /// The first processor of a store fills it. Later ones, such as joins, only read it.
+    private static String writerOf(SubTopology sub, String store) {
+        return sub.nodes().stream().map(TopologyNode::name).filter(sub.users().get(store)::contains)
+                .findFirst().orElseThrow();
+    }
+
+    /// Whether a query has been refused since the last flush, because a cache before its store held a record back.
+    boolean isFlushAwaited() {
+        return isFlushAwaited;
+    }
+
+    void flushed() {
+        isFlushAwaited = false;
+    }
+
     /// As [TaskStores#hasPending].
     boolean hasAnyUpTo(String store, boolean skipsCache, TopicPartition input, long offset) {
         long current = inProcess.containsKey(input) ? inProcess.get(input).get() : NONE;
-        return current != NONE && current <= offset
-                || upstream.getOrDefault(store, Set.of()).stream().anyMatch(each -> each.hasAnyUpTo(input, offset))
-                || skipsCache && cache(store).hasAnyUpTo(input, offset);
+        if (current != NONE && current <= offset) return true;
+        if (upstream.getOrDefault(store, Set.of()).stream().anyMatch(each -> each.hasAnyUpTo(input, offset))) {
+            isFlushAwaited = true;
+            return true;
+        }
+        return skipsCache && cache(store).hasAnyUpTo(input, offset);
     }
 }

@@ -379,6 +379,11 @@ public final class StreamTask {
         return commitWanted;
     }
 
+    /// Whether a bounded query cannot be answered until the caches are flushed.
+    public boolean isFlushAwaited() {
+        return progressed && pending.isFlushAwaited();
+    }
+
     /// Whether anything happened since the last commit.
     public boolean hasProgressed() {
         return progressed;
@@ -387,6 +392,7 @@ public final class StreamTask {
     /// Flushes the stores' caches, so that the results of all processed records are sent to the output.
     public void prepareCommit() {
         guarded("flush its caches", stores::release);
+        pending.flushed();
     }
 
     /// Returns the offsets to commit, or an empty map if nothing has happened since [#committed].

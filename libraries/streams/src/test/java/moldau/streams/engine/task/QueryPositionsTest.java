@@ -1,6 +1,7 @@
 package moldau.streams.engine.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -174,8 +175,21 @@ class QueryPositionsTest {
         assertNotReached(1);
         assertAt(0, task.stateStores().get("earlier")
                 .query(query, PositionBound.at(position(0)), new QueryConfig(false)));
+        assertTrue(task.isFlushAwaited());
         commit();
         assertEquals(0, valueOf(ask(PositionBound.at(position(1))).getResult()));
+        assertFalse(task.isFlushAwaited());
+    }
+
+    @Test
+    void aTableDoesNotWaitForTheCacheOfOneThatIsJoinedWithIt() {
+        var grouped = builder.<String, String>stream("in").groupByKey();
+        grouped.count().join(grouped.reduce((_, last) -> last, Materialized.as(STORE)), (_, last) -> last);
+        task = bench.task(builder.build());
+        task.activate(0);
+        process(0);
+
+        assertAt(0, ask(PositionBound.at(position(0))));
     }
 
     @Test
