@@ -116,11 +116,14 @@ class TruncatedLogsTest {
     }
 
     @Test
-    void theStoresOfRunningTasksAreRebuilt() throws Exception {
+    void runningTasksKeepTheOnlyCompleteCopy() throws Exception {
         write("busy", "new", "newer");
+        awaitCommit("busy", 4);
 
-        awaitKeys(busy, "kept", "new", "newer");
-        awaitKeys(idle, "kept");
+        awaitKeys(busy, "kept", "lost", "new", "newer");
+        busy.close();
+        awaitKeys(table("busy"), "kept", "lost", "new", "newer");
+        awaitKeys(idle, "kept", "lost");
     }
 
     @Test
@@ -150,9 +153,13 @@ class TruncatedLogsTest {
         write("work", key);
         for (String each : List.of("input", "stopped", "idle", "busy", "intact")) {
             write(each, key);
-            Lab.until("committed by " + each,
-                    () -> admin.groups().committed(each).values().stream().anyMatch(it -> it.offset() == end));
+            awaitCommit(each, end);
         }
+    }
+
+    private static void awaitCommit(String group, long end) throws InterruptedException {
+        Lab.until("committed by " + group,
+                () -> admin.groups().committed(group).values().stream().anyMatch(it -> it.offset() == end));
     }
 
     /// Runs a parallel consumer until it has finished these keys. It fails on all others.

@@ -2,53 +2,52 @@ package moldau.streams.engine.run;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import moldau.client.TopicPartition;
+import moldau.streams.engine.run.LeaderEpochs.Mark;
 import moldau.streams.engine.task.StreamTask.ChangelogState;
-import moldau.streams.errors.TaskCorruptedException;
-import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Follows the leaders of the changelogs that a thread's running tasks write, because a producer is not told their
-/// epochs. If a new leader's log ends before a store, the store is rebuilt. Otherwise the store's [ChangelogEpochs]
-/// move on to that leader. [ChangelogWrites] detects a truncated log that the task has already filled again.
+/// Confirms the [ChangelogEpochs] of a thread's running tasks, because a producer is not told the leader's epoch.
+///
+/// It warns if a new leader's log ends before a store. The task keeps that store, which is the only complete copy now.
+/// [ChangelogWrites] detects a truncated log that the task has already filled again.
 final class ChangelogWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ChangelogWatch.class);
     private static final long EVERY_MS = 3_000;
     private static final long LAST_CHECK_MS = 1_000;
 
     private final Application application;
+    /// The changelogs that end before their stores, and have had their warning.
+    private final Set<TopicPartition> reported = new HashSet<>();
     /// The check that is under way; null if there is none.
-    private CompletableFuture<List<NewLeader>> check;
+    private CompletableFuture<List<Finding>> check;
     private long dueMs;
 
     private record Watched(HeldTask held, ChangelogState log, int epoch) {}
 
-    private record NewLeader(Watched of, int epoch, boolean hasLostRecords) {}
+    /// @param mark the store's offset, with the current leader's epoch
+    private record Finding(Watched of, Mark mark, boolean hasLostRecords) {}
 
     ChangelogWatch(Application application) {
         this.application = application;
     }
 
     /// Checks now and then, and never waits for the cluster.
-    ///
-    /// @throws TaskCorruptedException for tasks whose changelogs were truncated
     void tick(Collection<HeldTask> tasks) {
         long nowMs = application.world().clock().nowMs();
         if (check == null && nowMs >= dueMs) begin(tasks);
         if (check == null || !check.isDone()) return;
         dueMs = nowMs + EVERY_MS;
-        Set<TaskId> truncated = finish(tasks);
-        if (!truncated.isEmpty()) throw new TaskCorruptedException(truncated);
+        finish(tasks);
     }
 
-    /// Checks tasks that are about to stop. What they wrote under a leader that is not yet noted would look like lost
-    /// records when their stores are used again. A truncated store keeps its old epoch, and is rebuilt then.
+    /// Confirms the last records of tasks that are about to stop, so that a later loss of these is detected too.
     void beforeStop(Collection<HeldTask> tasks) {
         begin(tasks);
         check.completeOnTimeout(List.of(), LAST_CHECK_MS, TimeUnit.MILLISECONDS);
@@ -60,26 +59,27 @@ final class ChangelogWatch {
         for (HeldTask held : tasks) {
             if (!held.isRunning() || held.task.failure() != null) continue;
             for (ChangelogState log : StateChecks.filled(held)) {
-                watched.add(new Watched(held, log, held.epochs.of(log.changelog())));
+                watched.add(new Watched(held, log, held.epochs.upTo(log.changelog(), log.lastOffset()).epoch()));
             }
         }
-        var result = new CompletableFuture<List<NewLeader>>();
+        var result = new CompletableFuture<List<Finding>>();
         check = result;
         if (watched.isEmpty()) result.complete(List.of());
         else application.helpers().start("changelogs-" + application.id(), () -> result.complete(ask(watched)));
     }
 
-    private List<NewLeader> ask(List<Watched> watched) {
+    private List<Finding> ask(List<Watched> watched) {
         var leaders = new LeaderEpochs(application.admin());
-        List<NewLeader> found = new ArrayList<>();
+        List<Finding> found = new ArrayList<>();
         try {
             var current = leaders.available(watched.stream().map(each -> each.log.changelog()).toList());
             for (Watched each : watched) {
                 int epoch = current.getOrDefault(each.log.changelog(), LeaderEpochs.UNKNOWN);
-                if (epoch <= each.epoch) continue;
+                if (epoch == LeaderEpochs.UNKNOWN || epoch < each.epoch) continue;
+                var mark = new Mark(each.log.lastOffset(), epoch);
                 // The consumer deals with the truncation of an input.
-                found.add(new NewLeader(each, epoch, !each.log.isSource()
-                        && leaders.hasLost(each.log.changelog(), new LeaderEpochs.Mark(each.log.lastOffset(), epoch))));
+                found.add(new Finding(each, mark,
+                        epoch > each.epoch && !each.log.isSource() && leaders.hasLost(each.log.changelog(), mark)));
             }
         } catch (RuntimeException failure) {
             LOG.debug("The changelogs of {} could not be checked", application.id(), failure);
@@ -87,21 +87,24 @@ final class ChangelogWatch {
         return found;
     }
 
-    /// @return the tasks whose changelogs were truncated
-    private Set<TaskId> finish(Collection<HeldTask> tasks) {
-        List<NewLeader> found = check.join();
+    private void finish(Collection<HeldTask> tasks) {
+        List<Finding> found = check.join();
         check = null;
-        Set<TaskId> truncated = new TreeSet<>();
-        for (NewLeader each : found) {
+        for (Finding each : found) {
             HeldTask held = each.of.held;
+            TopicPartition changelog = each.of.log.changelog();
             if (!tasks.contains(held) || !held.isRunning()) continue;
-            if (each.hasLostRecords) {
-                LOG.warn("The new leader of {} lacks records that task {} wrote", each.of.log.changelog(), held.id);
-                truncated.add(held.id);
-            } else {
-                held.epochs.note(Map.of(each.of.log.changelog(), each.epoch));
+            if (!each.hasLostRecords) {
+                reported.remove(changelog);
+                held.epochs.confirm(changelog, each.mark);
+            } else if (reported.add(changelog)) {
+                warnOfLoss(changelog);
             }
         }
-        return truncated;
+    }
+
+    static void warnOfLoss(TopicPartition changelog) {
+        LOG.warn("{} was truncated, and has lost records that this instance wrote. The local store keeps them, but a"
+                + " store that is restored from the changelog will lack them", changelog);
     }
 }

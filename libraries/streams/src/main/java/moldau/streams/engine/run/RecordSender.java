@@ -77,8 +77,8 @@ final class RecordSender implements AutoCloseable {
     }
 
     /// Tells how far a task that begins to run has a changelog.
-    void continues(TaskId task, TopicPartition changelog, long lastOffset) {
-        writes.of(task, changelog).startAfter(lastOffset);
+    void continues(TopicPartition changelog, long lastOffset) {
+        writes.of(changelog).startAfter(lastOffset);
     }
 
     /// Returns the output through which one task sends records.
@@ -148,7 +148,7 @@ final class RecordSender implements AutoCloseable {
             this.hasPartition = first.partition() != Event.ANY;
             this.wantsOffset = wantsOffset;
             this.count = wantsOffset && sink == null && first.partition() == task.partition()
-                    ? writes.of(task, new TopicPartition(topic, task.partition())) : null;
+                    ? writes.of(new TopicPartition(topic, task.partition())) : null;
             this.sink = sink;
             this.inputTopic = origin == null ? null : origin.topic();
             this.inputPartition = origin == null ? -1 : origin.partition();
@@ -329,13 +329,8 @@ final class RecordSender implements AutoCloseable {
         check();
         synchronized (this) {
             Map<TopicPartition, Long> last = Map.copyOf(lastOffsets);
-            Set<TaskId> truncated = writes.flushed(last, !lacksOffsets);
+            writes.flushed(last, !lacksOffsets).forEach(ChangelogWatch::warnOfLoss);
             lacksOffsets = false;
-            if (!truncated.isEmpty()) {
-                // The other tasks get their offsets with the next flush.
-                lastOffsets.keySet().removeIf(each -> writes.belongsTo(each, truncated));
-                throw new TaskCorruptedException(truncated);
-            }
             lastOffsets.clear();
             return last;
         }

@@ -88,7 +88,7 @@ final class StateChecks {
     }
 
     private boolean isTruncated(HeldTask held, ChangelogState log, int currentEpoch) {
-        var mark = new LeaderEpochs.Mark(log.lastOffset(), held.epochs.of(log.changelog()));
+        var mark = held.epochs.upTo(log.changelog(), log.lastOffset());
         return new LeaderEpochs(application.admin()).hasLost(log.changelog(), mark, currentEpoch);
     }
 

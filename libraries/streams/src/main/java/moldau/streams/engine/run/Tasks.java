@@ -378,7 +378,8 @@ final class Tasks {
         // From here on the stores may hold uncommitted data, because processors can write to them in init().
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
         for (StreamTask.ChangelogState each : task.task.changelogs()) {
-            if (!each.isSource()) sender.continues(task.id, each.changelog(), each.lastOffset());
+            if (!each.isSource()) sender.continues(each.changelog(), each.lastOffset());
+            task.epochs.confirm(each.changelog(), task.epochs.upTo(each.changelog(), each.lastOffset()));
         }
         task.stage = Stage.RUNNING;
         task.task.activate(application.hooks().wallMs().getAsLong());
