@@ -18,31 +18,32 @@ import moldau.base.Network.Connection;
 import moldau.base.Task;
 import moldau.base.TurnEndTask;
 
-/// One encrypted connection on its loop, between the one below, which carries sealed records, and
-/// whoever uses it.
+/// One TLS connection on its event loop. It wraps the TCP connection `below`, which carries the encrypted records.
 ///
 /// ```text
 ///   CONNECTING ──► HANDSHAKING ──► OPEN ──► CLOSING
 ///        └──────────────┴───────────┴──────────┴──► CLOSED
 /// ```
 final class TlsConnection implements Connection, Connection.Events {
-    /// More than one record at a time is worth a larger buffer once somebody is known.
+    /// The read buffer after the handshake, which holds several TLS records.
     private static final int READ_BYTES = 64 * 1024;
-    /// As much is read, encrypted and handed on at a time, while it is in the processor's caches.
+    /// How much is read, encrypted and passed to the socket in one step, so that it stays in the CPU's caches.
     private static final int PIECE_BYTES = 4 * Sealed.PLAIN_BYTES;
-    /// Sealed bytes that wait for the socket; the rest stays where it is until they have left.
+    /// The limit of encrypted bytes that wait for the socket. No more is encrypted until they have been sent.
     private static final int SEALED_BYTES_MAX = 256 * 1024;
-    /// What a client gets at a time when the node's memory for readers is used up. It is not charged.
+    /// How much is encrypted ahead for a client when the memory for responses is used up. This minimum is not charged.
     private static final int SEALED_BYTES_MIN = 8 * 1024;
-    /// One client takes at most this part of what readers have left, so that many who stop reading still leave some.
+    /// One client takes at most one part in this many of the free response memory, so that stalled clients cannot use
+    /// all of it.
     private static final int ROOM_PARTS = 16;
-    /// A handshake has this long, so that half-way clients do not pile up.
+    /// The handshake timeout, which keeps connections with unfinished handshakes from piling up.
     private static final long HANDSHAKE_NANOS_MAX = 30_000_000_000L;
-    /// The other end closes when it has read our last words; who does not is not waited for.
+    /// How long to wait for the peer to close the connection after this side has sent its closing alert.
     private static final long FAREWELL_NANOS_MAX = 2_000_000_000L;
-    /// A peer that has said goodbye has this long to read what is sealed. Nobody above watches it any more.
+    /// How long a peer that has sent `close_notify` may take to read the remaining records. No other timeout applies by
+    /// then.
     private static final long LINGER_NANOS_MAX = 15_000_000_000L;
-    /// The first byte of what anybody says first.
+    /// The content type of a TLS handshake record, which is the first byte that a TLS peer sends.
     private static final byte HANDSHAKE = 22;
     private static final byte ALERT = 21;
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
@@ -62,7 +63,7 @@ final class TlsConnection implements Connection, Connection.Events {
     /// Null unless the handshake has succeeded.
     private Events user;
     private Loop.Timer timer;
-    /// What came and is not opened, and what was opened and not taken.
+    /// The received bytes that are still encrypted (`sealed`), and those decrypted but not yet delivered (`opened`).
     private Pool sealed;
     private Pool opened;
     private Sealed leaving;
@@ -70,7 +71,8 @@ final class TlsConnection implements Connection, Connection.Events {
     private String trouble = "";
     private boolean paused;
     private boolean owesSent;
-    /// Whether we have connected, or the peer is a node: there are few of these, so their records are not charged.
+    /// Whether the connection is outgoing or comes from a node. There are few such connections, so their buffers are
+    /// not charged to the response memory.
     private boolean isPreferred;
     private long chargedBytes;
 
@@ -113,14 +115,14 @@ final class TlsConnection implements Connection, Connection.Events {
         DELEGATED
     }
 
-    /// Who is told what becomes of a connection.
+    /// Receives the result of the handshake.
     interface Above {
-        /// The handshake is done.
+        /// Called when the handshake has succeeded.
         ///
-        /// @return who uses the connection; null closes it
+        /// @return the callbacks of the connection's user, or null to close the connection
         Events safe();
 
-        /// It ended before that.
+        /// Called when the connection has ended before the handshake succeeded.
         void unsafe(Connection it, Reason reason);
     }
 
@@ -153,7 +155,7 @@ final class TlsConnection implements Connection, Connection.Events {
         return state == State.CLOSING || state == State.CLOSED;
     }
 
-    /// Known from the beginning where we connect, so that it can be given up before it is open.
+    /// Sets the TCP connection of an outgoing connection early, so that it can be closed while it is still connecting.
     void below(Connection below) {
         this.below = below;
     }
@@ -201,8 +203,8 @@ final class TlsConnection implements Connection, Connection.Events {
         return !sealed.isEmpty();
     }
 
-    /// Does what the engine wants next until it needs the peer, a worker, or somebody above to take
-    /// what was opened.
+    /// Drives the `SSLEngine` until it has to wait for the peer, for a worker thread, or for the user to take decrypted
+    /// bytes.
     private void advance() {
         if (engineUse != EngineUse.IDLE || state == State.CONNECTING || isClosed()) return;
         transition(EngineUse.IDLE, EngineUse.ADVANCING);
@@ -232,7 +234,7 @@ final class TlsConnection implements Connection, Connection.Events {
         sealAtTurnEnd();
     }
 
-    /// Closes the connection if that is all that a bug costs. The engine is not asked for last words.
+    /// Closes the connection without a TLS alert if the bug can be contained that way, and returns whether it can.
     private boolean endsAfter(Throwable bug) {
         if (!containsBug(bug)) return false;
         if (isClosed()) return true;
@@ -257,7 +259,7 @@ final class TlsConnection implements Connection, Connection.Events {
         return false;
     }
 
-    /// The handshake is done.
+    /// Hands the connection to its user after the handshake.
     private boolean begin() throws SSLException {
         timer.cancel();
         certifiedName = subject();
@@ -282,7 +284,7 @@ final class TlsConnection implements Connection, Connection.Events {
 
     /// Decrypts the next records.
     ///
-    /// @return false if there is none, or nobody takes what it holds
+    /// @return false if no whole record is left, or reading is paused
     private boolean open() throws SSLException {
         if (state == State.OPEN && paused) return false;
         if (sealed.isEmpty()) {
@@ -339,7 +341,8 @@ final class TlsConnection implements Connection, Connection.Events {
         return result;
     }
 
-    /// As without TLS, who has paused hears of the end only when it reads on and has had all that came before.
+    /// Ends the connection once all decrypted bytes are delivered. As without TLS, a user that has paused reading sees
+    /// the end only after it resumes.
     private void endOnceTaken() {
         deliver();
         if (!isClosed() && !paused) end(Reason.ENDED, true);
@@ -350,12 +353,12 @@ final class TlsConnection implements Connection, Connection.Events {
         return status != HandshakeStatus.NOT_HANDSHAKING && status != HandshakeStatus.FINISHED;
     }
 
-    /// Since version 1.3 keys change without a new handshake.
+    /// Whether the protocol is TLS 1.3, in which later handshake messages update keys and are no renegotiation.
     private boolean isNewest() {
         return engine.getSession().getProtocol().equals("TLSv1.3");
     }
 
-    /// Hands on what was opened, as far as it is taken: all, or until reading is paused.
+    /// Delivers the decrypted bytes to the user, until none are left or reading is paused.
     private void deliver() {
         if (opened.isEmpty()) {
             opened.tidy();
@@ -448,7 +451,7 @@ final class TlsConnection implements Connection, Connection.Events {
         return loop.memoryShares().responses();
     }
 
-    /// So many sealed bytes wait for the socket now.
+    /// Sets the charge on the response memory to the number of encrypted bytes that now wait for the socket.
     private void charge(long bytes) {
         if (bytes > chargedBytes) responses().charge(bytes - chargedBytes);
         else if (bytes < chargedBytes) responses().release(chargedBytes - bytes);
@@ -465,9 +468,9 @@ final class TlsConnection implements Connection, Connection.Events {
         isPreferred = true;
     }
 
-    /// Says what the engine has to say itself.
+    /// Sends the engine's own handshake message or alert.
     ///
-    /// @return how much that was
+    /// @return its size in bytes
     private int say() throws SSLException {
         int size = leaving.add(NOTHING, isPreferred);
         leaving.send();
@@ -531,7 +534,7 @@ final class TlsConnection implements Connection, Connection.Events {
         below.moveTo(target, arrived);
     }
 
-    /// What waits here goes first: the end of the connection below must not overtake it.
+    /// Resumes reading. Buffered bytes are delivered first, so that the end of the TCP connection cannot overtake them.
     private void goOn() {
         if (isClosed() || paused) return;
         if (input == Input.ENDED) {
@@ -569,8 +572,8 @@ final class TlsConnection implements Connection, Connection.Events {
         end(Reason.UNSAFE, true);
     }
 
-    /// @param reason null: all was sent, and the connection below says when it is closed
-    /// @param inWords whether the peer is told, by an alert that the engine has ready
+    /// @param reason null for an orderly close after everything was sent
+    /// @param inWords whether to send the engine's closing alert to the peer
     private void end(Reason reason, boolean inWords) {
         enter(State.CLOSED);
         if (timer != null) timer.cancel();
@@ -580,8 +583,8 @@ final class TlsConnection implements Connection, Connection.Events {
             below.closeAfterSending();
             timer = loop.at(network.clock().nowNanos() + LINGER_NANOS_MAX, below::close);
         } else if (inWords) {
-            // Closed with bytes unread, such as a late ticket of the session, the system would reset the
-            // connection, and the other end lose what it has not read yet.
+            // Closing a socket with unread bytes, such as a late session ticket, resets the connection, and the peer
+            // would lose what it has not read yet.
             below.pauseReading(false);
             timer = loop.at(network.clock().nowNanos() + FAREWELL_NANOS_MAX, below::close);
         } else {
@@ -598,7 +601,7 @@ final class TlsConnection implements Connection, Connection.Events {
                 if (say() == 0) return;
             }
         } catch (SSLException e) {
-            // It has nothing more to say.
+            // The engine cannot produce an alert, so the connection closes without one.
         }
     }
 
@@ -613,7 +616,7 @@ final class TlsConnection implements Connection, Connection.Events {
     public void onClosed(Connection it, Reason reason) {
         if (loop == null) {
             if (!isClosed()) enter(State.CLOSED);
-            below = it; // who connects from another thread may not have been told yet
+            below = it; // A caller that connects from another thread may not have set this yet.
             above.unsafe(this, reason);
             return;
         }
