@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import moldau.state.Decision;
-import moldau.state.cluster.Testimonies.Evidence;
+import moldau.state.cluster.PeerHealthReports.Evidence;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatResponse;
 import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
@@ -44,7 +44,7 @@ final class Suspects {
     private static final long BEFORE_COMPLAINT_MS = 1_000;
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
-    private final Testimonies testimonies = new Testimonies(this::isOut);
+    private final PeerHealthReports reports = new PeerHealthReports(this::isOut);
     private final Handbacks handbacks = new Handbacks(this::mayLeadAgain);
     private final Leases leases;
     private IntPredicate isConnected = _ -> false;
@@ -76,7 +76,7 @@ final class Suspects {
     }
 
     void begin(long nowMs) {
-        testimonies.begin(nowMs);
+        reports.begin(nowMs);
     }
 
     void connections(IntPredicate isConnected) {
@@ -126,8 +126,8 @@ final class Suspects {
         if (sender == null || sender.epoch() != request.brokerEpoch() || !sender.hasFastFailover()) {
             return ordinary.apply(request);
         }
-        boolean wasOverdue = testimonies.isOverdue(sender, nowMs);
-        boolean isUnconfirmed = testimonies.hear(sender, request, nowMs);
+        boolean wasOverdue = reports.isOverdue(sender, nowMs);
+        boolean isUnconfirmed = reports.hear(sender, request, nowMs);
         if (!mayLeadAgain(sender.id())) recover(sender, wasOverdue, scene.image(), nowMs);
         boolean staysFenced = sender.fenced() && isOut(sender.id()) && Spares.everywhere(scene, sender.id());
         var decision = ordinary.apply(staysFenced ? request.withWantFence(true) : request);
@@ -139,7 +139,7 @@ final class Suspects {
         records.addAll(decision.records());
         // An eviction is computed from the current image, so it cannot follow other records that are not yet applied.
         if (!records.isEmpty()) return Decision.of(records, answer);
-        for (var each : testimonies.confirmedBy(sender)) {
+        for (var each : reports.confirmedBy(sender)) {
             var eviction = evict(scene, scene.image().broker(each.brokerId()), pinned, answer, nowMs);
             if (eviction != null) return eviction;
         }
@@ -174,7 +174,7 @@ final class Suspects {
             it.mayLeadAgain = nowMs - it.healthySinceMs >= (1 + LEADERSHIP_FACTOR) * it.outMs();
             return;
         }
-        boolean isIll = wasOverdue || testimonies.against(broker, image, nowMs) != null;
+        boolean isIll = wasOverdue || reports.against(broker, image, nowMs) != null;
         it.healthySinceMs = isIll ? Long.MAX_VALUE : Math.min(it.healthySinceMs, nowMs);
         it.isOut = isIll || nowMs - it.healthySinceMs < it.outMs();
     }
@@ -182,7 +182,7 @@ final class Suspects {
     /// Returns the evidence on which the broker may be taken out now, or null if it may not.
     private Evidence verdict(Scene scene, BrokerImage broker, long nowMs) {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
-        Evidence evidence = testimonies.against(broker, scene.image(), nowMs);
+        Evidence evidence = reports.against(broker, scene.image(), nowMs);
         if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
         // A healthy leader also reports itself as slow if its followers have died, and they must not get its
         // partitions.
@@ -216,7 +216,7 @@ final class Suspects {
         if (isOut(broker.id())) return Decision.of(records, again);
         takeOut(broker, evidence.symptom(), nowMs);
         suspects.keySet().removeIf(id -> scene.image().broker(id) == null);
-        testimonies.forgetUnregistered(scene.image());
+        reports.forgetUnregistered(scene.image());
         return Decision.of(records, again.withFailovers(List.of(BrokerHeartbeatResponse.Failover.DEFAULT
                 .withNodeId(broker.id())
                 .withKind(evidence.symptom().name())
@@ -249,8 +249,8 @@ final class Suspects {
             if (each.fenced() && !isRecent) continue;
             serving++;
             if (each == accused || !each.hasFastFailover()) continue;
-            boolean isIll = isRecent || testimonies.against(each, image, nowMs) != null
-                    || evidence.symptom() != Symptom.DEAD && testimonies.isTroubled(each, accused, image, nowMs);
+            boolean isIll = isRecent || reports.against(each, image, nowMs) != null
+                    || evidence.symptom() != Symptom.DEAD && reports.isTroubled(each, accused, image, nowMs);
             if (isIll) ill.add(each);
         }
         return !FailoverLimit.allows(ill, serving);

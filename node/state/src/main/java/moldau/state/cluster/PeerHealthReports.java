@@ -15,7 +15,7 @@ import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 ///
 /// An observation is confirmed when two consecutive heartbeats carry it. The second was sent after the controller
 /// responded to the first, so a stale report that sat in a socket during a controller pause never counts.
-final class Testimonies {
+final class PeerHealthReports {
     /// A new controller expects every broker's first heartbeat within Kafka's interval and a second more.
     private static final int FIRST_HEARTBEAT_MS = 3_000;
     private static final int OBSERVATIONS_MAX = 256;
@@ -34,7 +34,7 @@ final class Testimonies {
     record Evidence(Symptom symptom, String text, long forMs) {}
 
     /// @param isSuspect tests for suspected brokers, whose reports about others are ignored
-    Testimonies(IntPredicate isSuspect) {
+    PeerHealthReports(IntPredicate isSuspect) {
         this.isSuspect = isSuspect;
     }
 
