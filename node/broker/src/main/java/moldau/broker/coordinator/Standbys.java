@@ -15,6 +15,8 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Watch;
 import moldau.log.Log;
 import moldau.state.Machine;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Keeps a [Standby] for each partition of an internal topic that a shard follows, so that a follower that is elected
 /// loads only the newest records. It runs on the shard's event loop, and reads one piece of one log at a time.
@@ -27,6 +29,7 @@ import moldau.state.Machine;
 ///     ▲─────────┘
 /// ```
 final class Standbys<R, M extends Machine<R>> {
+    private static final Logger LOG = LoggerFactory.getLogger(Standbys.class);
     /// New records gather for this long, so that a follower does not read its log once for each commit.
     private static final long GATHER_MS = 1_000;
     /// The pause after each piece leaves the disk and the CPU to clients while a restarted broker replays whole logs.
@@ -137,8 +140,15 @@ final class Standbys<R, M extends Machine<R>> {
         private void replay(LogPiece<R> piece, long end, RuntimeException failure) {
             if (!standby.canContinue(partition.log())) changed();
             else if (failure != null) failed(failure);
-            else if (!piece.isIntact() || !isWithin(piece, end) || !standby.replay(piece)) remove();
+            else if (!piece.isIntact() || !isWithin(piece, end)) remove();
+            else if (!standby.replay(piece)) outOfMemory();
             else if (standby.nextOffset() < end) thisRound.add(this);
+        }
+
+        private void outOfMemory() {
+            LOG.info("The heap is too small to keep the state of {} ready on this follower. If this broker is elected,"
+                    + " it will load the whole partition.", partition);
+            remove();
         }
 
         /// A batch's checksum does not cover its base offset.

@@ -391,9 +391,8 @@ final class Tasks {
     }
 
     /// Clears the published restore progress. [#publishRestoreProgress] commits the task's start offsets
-    /// asynchronously, and such
-    /// a commit could overwrite the offsets of a later transaction. With exactly-once this call therefore waits for
-    /// them.
+    /// asynchronously, and such a commit could overwrite the offsets of a later transaction. With exactly-once this
+    /// call therefore waits for them.
     private void clearRestoreProgress(HeldTask task) {
         Map<TopicPartition, OffsetAndMetadata> offsets = task.task.told(null, 0);
         if (!application.config().exactlyOnce()) {
