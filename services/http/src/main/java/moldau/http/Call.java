@@ -30,7 +30,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
-/// One request and its answer, which is given once.
+/// One HTTP request and its response, which can be sent only once.
 public final class Call {
     /// Writes an object or a list.
     @FunctionalInterface
@@ -40,9 +40,10 @@ public final class Call {
 
     /// Larger requests are refused.
     public static final int BODY_BYTES_MAX = 1 << 20;
-    /// A body is held in a buffer that doubles, as an array and as text.
+    /// The memory charged per byte of a request body, which is held in a growing buffer, as an array and as text.
     private static final int BODY_COPIES = 4;
-    /// The JDK copies all that it is given to write into native memory, however little the socket takes.
+    /// Bodies are written in pieces of this size, because the JDK copies a whole write into native memory, however
+    /// little the socket accepts.
     private static final int PIECE_BYTES = 16 << 10;
     private static final int DROP_BYTES = 2 << 10;
     private static final Duration DROP_TIME_MAX = Duration.ofSeconds(10);
@@ -81,17 +82,17 @@ public final class Call {
         this.parts = parts;
     }
 
-    /// What stands in the path where the route has this name in braces.
+    /// Returns the path parameter that the route's pattern declares as `{name}`.
     public String part(String name) {
         return parts.get(name);
     }
 
-    /// The same request, with what its route has in braces.
+    /// Returns the same request with the path parameters of its route.
     Call with(Map<String, String> parts) {
         return new Call(this, parts);
     }
 
-    /// What the audit log is told of this request.
+    /// Returns the builder of this request's audit entry.
     public CallAudit audit() {
         return audit;
     }
@@ -100,12 +101,12 @@ public final class Call {
         return context.memory();
     }
 
-    /// What the request holds. It is given back when the request ends.
+    /// Returns the request's memory reservation, which is released when the request ends.
     public ServiceMemory.Charge charge() {
         return charge;
     }
 
-    /// Has something done when the request ends, however it ends.
+    /// Registers a callback that runs when the request ends, whether it succeeds or fails.
     void onEnd(Runnable ending) {
         endings.add(ending);
     }
@@ -127,8 +128,8 @@ public final class Call {
         if (hasTokenExpired()) throw new Refusal(401, "the token has expired");
     }
 
-    /// Uses a client that outlives requests. It may still hold failures from the time between the caller's previous
-    /// token and this one, which say nothing about this request.
+    /// Runs an operation on a Kafka client that outlives requests. Retries if the client reports a leftover
+    /// authentication failure, from the time between the expiry of the caller's previous token and this request.
     public <T> T withPresentToken(Supplier<T> use) {
         while (true) {
             try {
@@ -161,7 +162,8 @@ public final class Call {
                 : "Bearer realm=\"Moldau\", error=\"invalid_token\"");
     }
 
-    /// For work that goes on behind the response: the caller's clients stay open until the result is run.
+    /// Keeps the caller's Kafka clients open for work that continues after the response. Run the returned callback to
+    /// release them.
     public Runnable holdClients() {
         List<Runnable> later = List.copyOf(endings).reversed();
         endings.clear();
@@ -179,7 +181,7 @@ public final class Call {
         context.bugs().accept("HTTP " + method() + " " + path(), bug);
     }
 
-    /// For work that goes on behind the response.
+    /// Returns the service's context, for work that continues after the response.
     public ServiceContext context() {
         return context;
     }
@@ -194,7 +196,7 @@ public final class Call {
         return request.getMethod();
     }
 
-    /// Everything behind the path's own beginning, as it was sent.
+    /// Returns the request's path, without the query.
     public String path() {
         return Request.getPathInContext(request);
     }
@@ -204,17 +206,17 @@ public final class Call {
         return request.getHttpURI().getPathQuery();
     }
 
-    /// What stands behind the path, with its question mark; empty if nothing does.
+    /// Returns the query string with its leading question mark, or an empty string if there is none.
     public String search() {
         String query = request.getHttpURI().getQuery();
         return query == null || query.isEmpty() ? "" : "?" + query;
     }
 
-    /// The path part by part, decoded: a slash in a name is no slash of the path.
+    /// Splits the path into segments and then decodes them, so that an encoded slash stays inside its segment.
     String[] parts() {
         String[] parts = path().split("/", -1);
         for (int i = 0; i < parts.length; i++) {
-            // A plus is a plus in a path.
+            // URLDecoder would turn a plus into a space, which is wrong in a path.
             parts[i] = URLDecoder.decode(parts[i].replace("+", "%2B"), StandardCharsets.UTF_8);
             if (parts[i].chars().anyMatch(each -> each < ' ' || each == 0x7f)) {
                 throw new Refusal(400, "the path must not contain a control character");
@@ -223,14 +225,14 @@ public final class Call {
         return parts;
     }
 
-    /// @param otherwise if the address does not say
+    /// Returns a query parameter, or `otherwise` if it is absent.
     public String query(String name, String otherwise) {
         if (query == null) query = Request.extractQueryParameters(request);
         String value = query.getValue(name);
         return value == null ? otherwise : value;
     }
 
-    /// A whole number from the address, within bounds.
+    /// Returns an integer query parameter, or `otherwise` if it is absent. A value outside `[least, most]` is refused.
     public long number(String name, long otherwise, long least, long most) {
         String text = query(name, null);
         if (text == null || text.isEmpty()) return otherwise;
@@ -252,7 +254,7 @@ public final class Call {
         return request.getHeaders().getCSV(name, false);
     }
 
-    /// What this node had the browser keep; null if nothing.
+    /// Returns a cookie's value, or null if the request has no such cookie.
     public String cookie(String name) {
         for (HttpCookie each : Request.getCookies(request)) if (each.getName().equals(name)) return each.getValue();
         return null;
@@ -262,9 +264,9 @@ public final class Call {
         return Request.getCookies(request).stream().map(HttpCookie::getName).toList();
     }
 
-    /// Has the browser keep something, which no script reads and no other site's page sends.
+    /// Sets a cookie with `HttpOnly` and `SameSite=Strict`.
     ///
-    /// @param value empty to forget it
+    /// @param value empty to delete the cookie
     public Call keep(String name, String value) {
         return keep(name, value, request.isSecure());
     }
@@ -284,12 +286,12 @@ public final class Call {
         Content.Sink.write(response, true, ByteBuffer.allocate(0));
     }
 
-    /// Of this console, where several share a host: browsers keep things by host alone.
+    /// Returns the listener's port. Cookie names include it, because browsers share cookies among all ports of a host.
     public int port() {
         return Request.getLocalPort(request);
     }
 
-    /// The address of who asks.
+    /// Returns the caller's IP address.
     public String client() {
         return context.proxies().caller(request);
     }
@@ -309,7 +311,8 @@ public final class Call {
         return Content.Source.asInputStream(request);
     }
 
-    /// All that was sent, up to a limit. It is charged as it arrives, and then for being parsed as JSON.
+    /// Reads the whole request body, up to [#BODY_BYTES_MAX]. Memory is reserved as the body arrives, and then for
+    /// parsing it as JSON.
     public byte[] body() throws IOException {
         if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
         var body = new ByteArrayOutputStream();
@@ -415,7 +418,8 @@ public final class Call {
     /// Whether the caller has closed its side of the connection. Ask only between the body's end and the response.
     public boolean hasCallerClosed() throws IOException {
         int count = request.getConnectionMetaData().getConnection().getEndPoint().fill(BufferUtil.allocate(1));
-        // That byte began a pipelined request, which HTTP has the caller repeat when the connection ends before it.
+        // A byte that was read belongs to a pipelined request. Close the connection, so that the client repeats that
+        // request.
         if (count > 0) with("Connection", "close");
         return count < 0;
     }
@@ -425,7 +429,9 @@ public final class Call {
         request.getConnectionMetaData().getConnection().getEndPoint().close(why);
     }
 
-    /// @param type with its character set
+    /// Sends a complete response.
+    ///
+    /// @param type the content type, including its charset
     public void send(int status, String type, byte[] bytes) throws IOException {
         head(status, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);
         int at = 0;
@@ -439,7 +445,7 @@ public final class Call {
         send(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /// Says no in words, as an object with `error`.
+    /// Sends an error response: a JSON object with the message in `error`.
     void refuse(int status, String message) throws IOException {
         response.getHeaders().remove("Content-Disposition");
         if (status == 503) with("Retry-After", "1");
@@ -453,13 +459,13 @@ public final class Call {
         }
     }
 
-    /// Sets a header of the answer, before it is given.
+    /// Sets a response header. Call this before the response is sent.
     public Call with(String header, String value) {
         response.getHeaders().put(header, value);
         return this;
     }
 
-    /// Begins a stream of news; the page asks again by itself if it breaks.
+    /// Begins a stream of server-sent events. The page reconnects if the stream breaks.
     public Events events() {
         // Without this header, nginx holds events back until its buffer is full.
         with("X-Accel-Buffering", "no");

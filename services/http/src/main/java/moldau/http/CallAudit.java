@@ -25,7 +25,8 @@ import org.eclipse.jetty.server.Request;
 public final class CallAudit {
     private static final ScopedValue<CallAudit> CURRENT = ScopedValue.newInstance();
     private static final String USES = CallAudit.class.getName();
-    /// A connection that has used more forgets them, and gets their entries again.
+    /// How many distinct audited reads and writes a connection remembers. At this limit it forgets all, and they are
+    /// audited again.
     private static final int USES_MAX = 16;
 
     private final Request request;
@@ -47,7 +48,7 @@ public final class CallAudit {
         this.service = context.service();
     }
 
-    /// Returns that of the request which this thread is answering, or null if it answers none.
+    /// Returns the audit state of the request that this thread is handling, or null if there is none.
     public static CallAudit current() {
         return CURRENT.isBound() ? CURRENT.get() : null;
     }
@@ -86,7 +87,7 @@ public final class CallAudit {
         audit.record(AuditEntry.login(actor(), mechanism, Outcome.SUCCESS));
     }
 
-    /// The refusal of the request then needs no entry of its own.
+    /// Records a failed login. The request's error response then gets no second audit entry.
     ///
     /// @param user the name that was claimed; empty if there is none
     /// @param why must not quote a password or a token
@@ -96,7 +97,7 @@ public final class CallAudit {
                 Outcome.denied(why)));
     }
 
-    /// After [#caller].
+    /// Records a logout. Call [#caller] first.
     public void loggedOut() {
         audit.record(new AuditEntry(actor(), Activity.LOGOUT, "logout", Resource.CLUSTER, Outcome.SUCCESS));
     }
@@ -116,7 +117,8 @@ public final class CallAudit {
         resource = what;
     }
 
-    /// As [#changes(Activity, Resource)], for a change that has its entries made where it is stored.
+    /// Like [#changes(Activity, Resource)], but audits only a failure. The component that stores the change audits its
+    /// success.
     public void attempts(Activity how, Resource what) {
         changes(how, what);
         onlyIfFailed = true;
@@ -127,12 +129,13 @@ public final class CallAudit {
         brokersKnowCaller = isSo;
     }
 
-    /// The change is a Kafka request, whose entry says what has changed.
+    /// Leaves the audit of a successful change to the broker that handles the Kafka request, provided that its entry
+    /// would name the caller.
     void leaveToBrokers() {
         onlyIfFailed = audit.isOn() && brokersKnowCaller.getAsBoolean();
     }
 
-    /// A page has asked by itself, and copes with the refusal that follows. The request gets no entry.
+    /// Suppresses the audit entry for a refused request that a page sends automatically, without an action of the user.
     public void expectedRefusal() {
         isRecorded = true;
     }
@@ -157,7 +160,7 @@ public final class CallAudit {
         resource = what;
     }
 
-    /// Only the first call counts.
+    /// Writes the request's audit entry, if it needs one. Only the first call has an effect.
     ///
     /// @param status 0 if the caller has gone without a response
     void answered(int status) {
@@ -182,7 +185,9 @@ public final class CallAudit {
         return new Outcome(kind, Integer.toString(status), "");
     }
 
-    /// A connection's requests come one after the other. A reverse proxy sends those of many users over it.
+    /// Whether this connection makes this read or write for the first time. No lock is needed, because its requests are
+    /// sequential. `use` includes the principal, because a reverse proxy sends many users' requests over one
+    /// connection.
     @SuppressWarnings("unchecked")
     private boolean isFirstUse(List<?> use) {
         var uses = (Set<List<?>>) request.getConnectionMetaData().getAttribute(USES);

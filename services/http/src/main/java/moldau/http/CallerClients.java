@@ -21,13 +21,12 @@ import moldau.wire.acl.AclOperation;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 
-/// The cluster as any client sees it. Connects with the first question, so that a console nobody
-/// looks at costs nothing.
+/// The Kafka clients that act for one HTTP caller. They connect on first use, so that an unused console costs nothing.
 public final class CallerClients implements AutoCloseable {
     public static final String NEEDS_DESCRIBE = "You need the Describe permission on the cluster to see this.";
 
     private static final String BROKERS = "bootstrap.servers";
-    /// A node that stops does not wait longer for what is still being sent.
+    /// How long closing waits for the producer's unsent records.
     private static final Duration CLOSING = Duration.ofSeconds(2);
 
     private final Supplier<Map<String, String>> connection;
@@ -46,9 +45,9 @@ public final class CallerClients implements AutoCloseable {
         this(() -> Map.of(BROKERS, bootstrap), null);
     }
 
-    /// @param connection settings by which brokers are reached, `bootstrap.servers` among them; null as long as
-    ///        there is nobody to ask
-    /// @param user who asks, as people are told it; null if nobody was asked
+    /// @param connection supplies the client settings, including `bootstrap.servers`; returns null while the node is
+    ///     starting
+    /// @param user the caller's name for display; null without authentication
     public CallerClients(Supplier<Map<String, String>> connection, String user) {
         this.connection = connection;
         this.user = user;
@@ -58,7 +57,7 @@ public final class CallerClients implements AutoCloseable {
         return connection().get(BROKERS);
     }
 
-    /// Who asks; null if nobody was asked who they are.
+    /// Returns the caller's user name, or null without authentication.
     public String user() {
         return user;
     }
@@ -75,9 +74,9 @@ public final class CallerClients implements AutoCloseable {
         return !connection().getOrDefault("security.protocol", "PLAINTEXT").strip().equalsIgnoreCase("PLAINTEXT");
     }
 
-    /// Asks for nothing, to see whether one is let in. Blocks.
+    /// Checks the caller's credentials by sending a DescribeCluster request. Blocks.
     ///
-    /// @throws Refused if not
+    /// @throws Refused if the broker rejects them
     public void knock() {
         quickAdmin().describeCluster();
     }
@@ -101,21 +100,21 @@ public final class CallerClients implements AutoCloseable {
         return (Math.max(0, answer.clusterAuthorizedOperations()) & 1 << operation.code()) != 0;
     }
 
-    /// Has records read and written by this registry, and not by one of its own on the cluster's topic.
+    /// Uses the given schema registry, instead of a private one that reads the cluster's schema topic.
     public synchronized CallerClients withRegistry(Supplier<Registry> other) {
         registry = other;
         return this;
     }
 
-    /// Has schemas parsed into a cache that all callers share.
+    /// Uses a cache of parsed schemas that all callers share.
     public synchronized CallerClients withSchemaCache(SchemaCache shared) {
         schemaCache = shared;
         return this;
     }
 
-    /// Has brokers know the clients that ask for a page, and not because the caller wants them to.
+    /// Sets the token by which brokers recognize the requests that the console makes on its own to fill a page.
     ///
-    /// @param pass gives null if brokers need none
+    /// @param pass returns null if brokers need none
     CallerClients withConsolePass(Supplier<String> pass) {
         consolePass = pass;
         return this;
@@ -151,7 +150,8 @@ public final class CallerClients implements AutoCloseable {
         return true;
     }
 
-    /// It gives a record up after ten seconds, so that none is written minutes after a page has said that it failed.
+    /// Returns the caller's producer. Its delivery timeout is ten seconds, so that no record is written minutes after a
+    /// page has reported a failure.
     public synchronized Producer producer() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (producer == null || producer.hasFailed()) {
@@ -199,7 +199,8 @@ public final class CallerClients implements AutoCloseable {
         return settings;
     }
 
-    /// What the cluster refuses is a refusal in its own words, not a fault of the console.
+    /// Wraps a handler so that errors of the cluster or the registry become HTTP errors with the original message, and
+    /// are not reported as bugs.
     public static Answerer explained(Answerer answerer) {
         return call -> {
             try {
@@ -210,7 +211,8 @@ public final class CallerClients implements AutoCloseable {
         };
     }
 
-    /// For a part of a page: who may not know it is told so there, and sees the rest.
+    /// Computes one section of a page. An authorization failure is returned as `denied`, so that the rest of the page
+    /// still shows.
     public static Map<String, Object> ifAllowed(Supplier<Map<String, Object>> part) {
         try {
             return part.get();

@@ -44,8 +44,8 @@ public final class CallerRoutes implements AutoCloseable {
     /// Null without single sign-on.
     private final SingleSignOn singleSignOn;
 
-    /// @param access either for callers who authenticate, or for anybody
-    /// @param apis what a caller is answered below `/api`
+    /// @param access must allow either authenticated or anonymous callers, not both
+    /// @param apis creates a caller's routes below `/api`
     public CallerRoutes(Logins.Access access, ServiceContext context, Function<CallerClients, Routes> apis) {
         this(access, null, context, apis);
     }
@@ -69,7 +69,7 @@ public final class CallerRoutes implements AutoCloseable {
         return routes.get("/api/*", this::answer).post("/api/*", this::answer);
     }
 
-    /// Leads whoever has to log in to the page for that. Scripts and styles are no secret.
+    /// Redirects page requests to the login page unless the browser is logged in. Scripts and styles need no login.
     public Answerer guard(Answerer files) {
         if (!access.authenticates()) return files;
         return call -> {
@@ -84,13 +84,15 @@ public final class CallerRoutes implements AutoCloseable {
         return logins.isLoggedIn(call) || singleSignOn != null && singleSignOn.isLoggedIn(call);
     }
 
-    /// A browser remembers a password of HTTP's Basic authentication and sends it for any page, so the API takes none.
+    /// Dispatches an API request to the caller's routes. Basic authentication is not accepted, because a browser
+    /// remembers that password and also sends it for other sites' pages.
     private void answer(Call call) throws Exception {
         Caller caller = !access.authenticates() ? logins.ofAnybody(call)
                 : call.bearerToken() != null ? logins.ofProgram(call) : ofBrowser(call);
         if (caller == null) throw new Refusal(401, "log in first");
         access.addresses().checkBrokers(call);
-        // A login with a password keeps the connections of the address at which it began.
+        // A password session keeps the Kafka connections of the address from which it logged in, so brokers may see an
+        // outdated address.
         call.audit().brokersKnowCaller(() -> caller.address.equals(access.addresses().address(call))
                 && access.addresses().areKnownToBrokers());
         caller.routes().answer(call);
@@ -103,7 +105,7 @@ public final class CallerRoutes implements AutoCloseable {
                 : logins.ofSingleSignOn(call, proof.login(), proof.token(), proof.claims());
     }
 
-    /// The cluster as whoever asks, be it a program or a browser.
+    /// Returns the Kafka clients of the caller, which may be a program or a browser.
     ///
     /// @throws Refusal with 401 if the caller has to authenticate and has not
     public CallerClients clients(Call call) throws InterruptedException {

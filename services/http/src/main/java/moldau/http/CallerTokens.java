@@ -15,13 +15,14 @@ import moldau.http.oidc.TokenHandler.AccessToken;
 /// The newest token that each caller has presented. The caller's Kafka clients authenticate with it, so they work for
 /// as long as the caller brings fresh tokens, and no longer. The node never renews a token by itself.
 final class CallerTokens {
-    /// Why a client cannot connect between one token of its caller and the next.
+    /// The error message of a Kafka client whose caller's token has expired and has not been replaced yet.
     static final String EXPIRED = "the caller's token has expired";
 
     private static final int CALLERS_MAX = 10_000;
     private static final String SOURCE = "moldau.internal.token.source";
 
-    /// The client makes an instance by its name, and passes it the object under [#SOURCE].
+    /// The SASL login callback handler. The Kafka client instantiates it by class name, and passes the token supplier
+    /// in the setting [#SOURCE].
     public static final class Handler extends TokenHandler {
         private Supplier<?> source;
 

@@ -2,7 +2,7 @@ package moldau.http;
 
 /// Tells HTTP callers apart by their addresses, so that ACLs for a host apply to the caller and not to the node.
 public interface Callers {
-    /// Stands for a caller whom brokers may see at the address of the node's own connection.
+    /// The placeholder address of a caller whose own address is not forwarded, so that brokers see the node's.
     String THIS_MACHINE = "";
 
     /// Returns the caller's IP address, or [#THIS_MACHINE].

@@ -6,8 +6,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 
-/// News to one page, as server-sent events. Used by one thread; sending blocks while the page does
-/// not read, and throws once it is gone or its token has expired.
+/// A stream of server-sent events to one page. Not thread-safe. Sending blocks while the page does not read, and throws
+/// once the page is gone or its token has expired.
 public final class Events {
     private final OutputStream out;
     private final BooleanSupplier hasTokenExpired;
@@ -24,7 +24,7 @@ public final class Events {
         write("event: " + kind + "\ndata: " + data + "\n\n");
     }
 
-    /// Finds out whether the page is still there when there is nothing to tell.
+    /// Sends a heartbeat, which detects a closed connection while there are no events.
     public void beat() throws IOException {
         write(":\n\n");
     }

@@ -3,13 +3,12 @@ package moldau.http;
 import java.net.URI;
 import java.util.Set;
 
-/// Who may come in. A browser sends requests for any page that it shows; so a page of another site
-/// must neither make this node write, nor read what it says under a name that leads here.
+/// Protects the listener against DNS rebinding and cross-site request forgery (CSRF).
 ///
-/// - The request must be for a name of ours: a foreign name that resolves to this address is
-///   refused.
-/// - What changes something must come from a page of ours: it has our origin, and the token that
-///   only our pages can read. Programs need no token: a browser names the origin of all that writes.
+/// The `Host` header must be one of this node's names. A foreign name that resolves to this address is refused.
+///
+/// A request that changes something must have our origin, and the CSRF token that only our pages can read. Routes for
+/// programs need no token, because a browser sends `Origin` with every such request.
 final class Gate {
     static final String TOKEN_HEADER = "X-Moldau-Token";
 
@@ -17,14 +16,14 @@ final class Gate {
     private final String token;
     private final URI publicUrl;
 
-    /// @param hosts names and addresses under which the console is asked, without ports; null where a certificate
-    ///        says who it is
-    /// @param publicUrl under which a load balancer offers several nodes; may be null
+    /// @param hosts the accepted host names and addresses, without ports; null with TLS, where the certificate proves
+    ///     the name
+    /// @param publicUrl the URL of a load balancer in front of several nodes; may be null
     Gate(Set<String> hosts, URI publicUrl) {
         this.hosts = hosts == null ? null : Set.copyOf(hosts);
         this.publicUrl = publicUrl;
-        // One node must accept what another has handed out. The token need be no secret, since any program can ask for
-        // it: browsers let no page of another site send its header.
+        // Behind a load balancer, all nodes must use the same CSRF token. It need not be secret, and any program can
+        // request it: browsers do not let another site's page send its header.
         this.token = publicUrl == null ? HttpListener.random() : publicUrl.toString();
     }
 
@@ -32,8 +31,8 @@ final class Gate {
         return token;
     }
 
-    /// @param host as in the header of that name
-    /// @param origin of the page that asks; null where a browser does not say, or it is no browser
+    /// @param host the `Host` header
+    /// @param origin the `Origin` header; null if the request has none
     void admit(Routes.Callers callers, String method, String host, String origin, String given, String contentType) {
         if (callers == Routes.Callers.ANY_PAGE) return;
         boolean isPublicHost = publicUrl != null && publicUrl.getHost().equals(withoutPort(host));

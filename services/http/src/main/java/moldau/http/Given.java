@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.registry.json.JsonFields;
 
-/// Fields of what a page sent. What is missing or of another kind is named.
+/// The fields of a JSON request body. A missing or mistyped field is refused with status 400 and its name.
 public record Given(Map<String, Object> fields) {
     public static Given of(byte[] sent) {
         return new Given(JsonFields.read(new String(sent, StandardCharsets.UTF_8)).all());
@@ -48,7 +48,7 @@ public record Given(Map<String, Object> fields) {
         return (int) number;
     }
 
-    /// A number from 0 that has to be there, such as that of a partition.
+    /// Returns a required integer that is not negative, such as a partition number.
     public int count(String name) {
         return number(name, -1, 0, Integer.MAX_VALUE);
     }
@@ -75,7 +75,7 @@ public record Given(Map<String, Object> fields) {
         return Boolean.TRUE.equals(fields.get(name));
     }
 
-    /// Texts by name; empty if there are none.
+    /// Returns an object field as a map of strings, which is empty if the field is absent.
     public Map<String, String> texts(String name) {
         Object value = fields.get(name);
         if (value == null) return Map.of();

@@ -33,21 +33,22 @@ import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Listens for HTTP on a port of its own, with threads of its own: its faults stay with it.
+/// An HTTP server with its own port and threads, so that its failures do not affect the broker.
 public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
-    /// How many ports behind a taken one are tried.
+    /// How many following ports are tried if the configured one is in use.
     private static final int PORTS_TRIED = 20;
     /// A token with many groups, or the cookies that hold it, must fit.
     private static final int HEADER_BYTES_MAX = 16 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
-    /// Buffers that are kept for their next use.
+    /// The most memory that the buffer pool retains for reuse.
     private static final int SPARE_BYTES_MAX = 512 << 10;
-    /// What a connection takes between its requests.
+    /// The estimated memory of an idle connection.
     private static final int CONNECTION_BYTES = 4 << 10;
     private static final int TLS_CONNECTION_BYTES = 32 << 10;
     private static final int CALLS_AT_ONCE = 1_000;
-    /// Nothing from elsewhere, nothing inline, and no frame of another site around it.
+    /// The Content-Security-Policy forbids resources of other origins, inline scripts and styles, and embedding in
+    /// frames.
     private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; "
             + "style-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; "
             + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -74,14 +75,15 @@ public final class HttpListener implements AutoCloseable {
             this(host, port, mayMove, tls, context, null);
         }
 
-        /// In a process without a node.
+        /// Creates the listener's settings for a process that runs no node.
         public Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls) {
             this(host, port, mayMove, tls, ServiceContext.standalone());
         }
     }
 
-    /// @param port where to listen; if it is taken, and it is `mayMove`, one of the next; 0 for any
-    /// @throws IOException if none is free
+    /// @param port 0 for any free port
+    /// @param mayMove whether to try the following ports if `port` is in use
+    /// @throws IOException if no port can be bound
     public static HttpListener start(String host, int port, boolean mayMove, Routes routes)
             throws IOException {
         return start(new Place(host, port, mayMove, null), routes);
@@ -94,7 +96,7 @@ public final class HttpListener implements AutoCloseable {
 
     /// @param connectionsMax beyond which new connections wait to be accepted; a small heap allows fewer
     public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
-        // A name that leads here by TLS has a certificate that says so.
+        // With TLS the Host header needs no check, because the browser verifies the name against the certificate.
         Gate gate = new Gate(place.tls == null ? names(place.host) : null, place.publicUrl);
         routes.get("/api/token", call -> call.text(200, gate.token()));
         long affordable =
@@ -133,7 +135,8 @@ public final class HttpListener implements AutoCloseable {
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
         configuration.setMaxResponseHeaderSize(HEADER_BYTES_MAX);
-        // Direct memory is the broker's, and a buffer stays taken for as long as a caller does not read.
+        // Use heap buffers: the broker needs the direct memory, and a buffer stays in use for as long as a caller does
+        // not read.
         configuration.setUseOutputDirectByteBuffers(false);
         configuration.setUseInputDirectByteBuffers(false);
         configuration.setOutputBufferSize(BUFFER_BYTES);
@@ -146,7 +149,7 @@ public final class HttpListener implements AutoCloseable {
                         UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS)));
         var http = new HttpConnectionFactory(configuration);
         if (place.tls != null) {
-            // Which name was asked for is no matter: there is one certificate.
+            // Turn off the SNI host check, since there is only one certificate.
             configuration.addCustomizer(new SecureRequestCustomizer(false));
         }
         var connector = place.tls == null ? new ServerConnector(server, 0, 1, http) : new ServerConnector(
@@ -159,7 +162,7 @@ public final class HttpListener implements AutoCloseable {
         return server;
     }
 
-    /// Leaves keys and versions of TLS to who makes the engines.
+    /// Makes Jetty use the supplied `SSLEngine`s, whose keys and TLS versions are already configured.
     private static final class Engines extends SslContextFactory.Server {
         private final Supplier<SSLEngine> tls;
 
@@ -191,7 +194,7 @@ public final class HttpListener implements AutoCloseable {
         return port;
     }
 
-    /// As people type it.
+    /// Returns the listener's URL.
     public String address() {
         String host = place.host;
         return (place.tls == null ? "http://" : "https://") + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

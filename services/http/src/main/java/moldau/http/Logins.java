@@ -26,37 +26,38 @@ import moldau.http.oidc.TokenHandler.AccessToken;
 ///
 /// @param <T> the clients, and whatever else a service keeps for a caller
 public final class Logins<T extends Logins.Clients> implements AutoCloseable {
-    /// A request's stack and its buffers.
+    /// The memory reserved per request, for its thread's stack and its buffers.
     private static final int REQUEST_BYTES = 16 << 10;
-    /// The event loops and connections of a caller's admin clients and producer.
+    /// The memory reserved per caller, for the event loops and connections of its admin clients and producer.
     private static final int CLIENTS_BYTES = 256 << 10;
     private static final int LOGINS_MAX = 1_000;
     private static final int REQUESTS_OF_USER_MAX = 256;
     private static final Duration CLIENTS_IDLE = Duration.ofMinutes(5);
     static final Duration COOKIE_IDLE = Duration.ofHours(1);
     static final Duration COOKIE_LIFE = Duration.ofHours(12);
-    /// A password that a program keeps sending is shown to a broker again after this time.
+    /// How long a verified Basic password is cached before a broker verifies it again.
     private static final Duration TRUST = Duration.ofMinutes(1);
-    /// As the audit log calls it.
+    /// The name of this login mechanism in the audit log.
     private static final String BY_TOKEN = "bearer token";
     private static final long SWEEP_MS = 10_000;
     /// The connections that were made with a token are closed soon after it has expired.
     private static final long TOKEN_SWEEP_MS = 1_000;
 
-    /// The cluster as one user asks it.
+    /// Creates the Kafka clients of a user who authenticates with a password.
     public interface Users {
-        /// Asks nobody yet.
+        /// Creates clients without connecting them.
         ///
-        /// @param address of the caller, as [Callers] gives it
-        /// @return one for each mechanism that the password may be meant for
+        /// @param address the caller's address, from [Callers]
+        /// @return one set of clients for each SASL mechanism that the password may be meant for
         List<CallerClients> of(String user, String password, String address);
     }
 
-    /// How callers reach the cluster.
+    /// How callers authenticate and get their Kafka clients.
     ///
     /// @param users null if the listener accepts no passwords
     /// @param tokens null if the listener accepts no tokens
-    /// @param anybody gives the cluster for an anonymous caller at an address; null if there may be none
+    /// @param anybody creates the clients of an anonymous caller from its address; null if anonymous callers are
+    ///     refused
     public record Access(Callers addresses, Users users, TokenAccess tokens, Function<String, CallerClients> anybody) {
         public Access(Callers addresses, Users users, Function<String, CallerClients> anybody) {
             this(addresses, users, null, anybody);
@@ -67,22 +68,23 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         }
     }
 
-    /// Whose Kafka connections are alike to brokers. Only callers with the same owner may share clients or consumers.
+    /// The identity that brokers see on a caller's Kafka connections. Only callers with the same owner may share
+    /// clients or consumers.
     ///
     /// @param user empty for an anonymous caller
-    /// @param groups those of the caller's token, as [TokenAccess.Claims] has them
+    /// @param groups the groups in the caller's token, see [TokenAccess.Claims]
     /// @param login the id of a browser's single sign-on, empty for a program's tokens, and null without a token
-    /// @param listener the one that accepts the caller's tokens; null without a token
+    /// @param listener the Kafka listener that accepts the caller's tokens; null without a token
     public record Owner(String user, Set<String> groups, String login, String listener) {
         boolean hasToken() {
             return login != null;
         }
     }
 
-    /// Who a caller is.
+    /// An admitted caller.
     ///
-    /// @param address for which brokers authorize the caller's connections
-    /// @param at gives the cluster as this user sees it from an address
+    /// @param address the host for which brokers authorize the caller's connections
+    /// @param at creates this user's Kafka clients for a given caller address
     public record Identity(Owner owner, String address, Function<String, CallerClients> at) {
         /// A caller without a token.
         Identity(String user, String address, Function<String, CallerClients> at) {
@@ -96,12 +98,12 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
 
     private record TokenKey(Owner owner, String address) {}
 
-    /// What a service keeps for a caller.
+    /// A service's resources for one caller, such as Kafka clients.
     public interface Clients {
         void close();
     }
 
-    /// The lock of its [Logins] guards the fields.
+    /// One caller's session. Its fields are guarded by the lock of the enclosing [Logins].
     private final class Login {
         final Identity identity;
         final boolean hasCookie;
@@ -135,15 +137,15 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     private final CallerTokens tokens = new CallerTokens();
     private final Periodic sweeper;
     private final int openMax;
-    /// Makes a key of a password that nobody can make who guesses it.
+    /// Salts the password hashes that serve as cache keys, so that a key cannot be computed from a guessed password.
     private final String salt = HttpListener.random();
-    /// The least recently used first.
+    /// All sessions, the least recently used first.
     private final LinkedHashMap<Object, Login> known = new LinkedHashMap<>(16, 0.75f, true);
     /// Clients that are to be closed, which may block and so happens without the lock.
     private final List<Runnable> closing = new ArrayList<>();
     private boolean isClosed;
 
-    /// @param opener must not connect yet
+    /// @param opener creates a caller's clients, and must not connect them yet
     public Logins(Access access, ServiceContext context, Function<Identity, T> opener) {
         this.access = access;
         this.memory = context.memory();
@@ -160,9 +162,9 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return enter(call, "at " + address, new Identity("", address, access.anybody), false);
     }
 
-    /// The caller that the request's header `Authorization` names.
+    /// Authenticates the request's `Authorization` header, and returns that caller's clients.
     ///
-    /// @throws Refusal with 401 if it is nobody
+    /// @throws Refusal with 401 if the credentials are not valid
     public T ofProgram(Call call) throws InterruptedException {
         if (call.bearerToken() != null) return ofBearer(call, call.bearerToken());
         String header = call.header("Authorization");
@@ -179,7 +181,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return enter(call, key, identity, false);
     }
 
-    /// Each request's token is checked, and a response that is streamed ends with that very token.
+    /// Verifies the request's bearer token, and returns the caller's clients. A streamed response ends when this token
+    /// expires, even if the caller has a newer one.
     private T ofBearer(Call call, String token) {
         if (access.tokens == null) throw unauthenticated();
         var named = new AtomicReference<>("");
@@ -197,7 +200,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return enter(call, owner, given);
     }
 
-    /// A response that is streamed goes on for as long as the browser brings fresh tokens to this node.
+    /// Returns the clients of a single sign-on session. A streamed response continues for as long as the browser
+    /// presents fresh tokens to this node.
     T ofSingleSignOn(Call call, String login, String token, Claims claims) {
         var owner = new Owner(claims.user(), claims.groups(), login, claims.listener());
         call.lastsUntil(() -> tokens.of(owner) == null);
@@ -233,7 +237,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return byCookie(call) != null;
     }
 
-    /// A cookie does not carry the permissions of one host to another host: the user has to log in again there.
+    /// Returns the identity of the session cookie, or null. While permissions depend on the host, a cookie is valid
+    /// only from the address that logged in.
     private Identity byCookie(Call call) {
         Identity identity = trusted(cookieKey(call));
         boolean hasMoved = identity != null && access.addresses.addressesMatter()
@@ -241,7 +246,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return hasMoved ? null : identity;
     }
 
-    /// Gives the browser a cookie.
+    /// Verifies a password, and sets the session cookie.
     ///
     /// @return false if the password is wrong
     public boolean logIn(Call call, String user, String password) throws InterruptedException {
@@ -305,11 +310,12 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         login(key, identity, hasCookie).provenNanos = System.nanoTime();
     }
 
-    /// An earlier login with the same key stays, because requests may be using its clients.
+    /// Returns the session for `key`, and creates it if needed. An existing one is never replaced, because requests may
+    /// be using its clients.
     private Login login(Object key, Identity identity, boolean hasCookie) {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (known.containsKey(key)) return known.get(key);
-        // A program authenticates again by itself, so its login ends before a person's does.
+        // Evict the sessions of programs first, because a program authenticates again without a person's help.
         removeIdle(each -> known.size() >= LOGINS_MAX && !each.hasCookie);
         removeIdle(_ -> known.size() >= LOGINS_MAX);
         known.put(key, new Login(identity, hasCookie));

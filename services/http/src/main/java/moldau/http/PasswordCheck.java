@@ -10,8 +10,8 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
-/// Asks a broker whether a password is right, at a pace at which guessing does not pay: only a few are checked at a
-/// time, and each wrong one takes a while.
+/// Verifies a password by logging in to a broker. To slow down guessing, only a few checks run at a time, and a failed
+/// one is delayed.
 final class PasswordCheck {
     private static final int CHECKS_AT_ONCE = 4;
     private static final long WRONG_MS = 500;
@@ -30,7 +30,8 @@ final class PasswordCheck {
             }
         }
 
-        /// PLAIN separates its fields by zero bytes, and JAAS ends a quoted text at a line break.
+        /// Rejects empty credentials and control characters: SASL/PLAIN separates its fields by zero bytes, and JAAS
+        /// ends a quoted text at a line break.
         boolean canBeSent() {
             return !user.isEmpty() && !password.isEmpty() && (user + password).chars().noneMatch(each -> each < ' ');
         }
@@ -48,7 +49,8 @@ final class PasswordCheck {
         this.users = users;
     }
 
-    /// @param proven is asked when it is this check's turn, and gives the result of another one that has ended since
+    /// @param proven returns the identity if a concurrent request has verified the same password while this one waited,
+    ///     and otherwise null
     /// @return null if the password is wrong
     Logins.Identity check(Credentials given, String address, Supplier<Logins.Identity> proven)
             throws InterruptedException {

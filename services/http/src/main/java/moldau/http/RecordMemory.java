@@ -9,22 +9,22 @@ import moldau.http.ServiceMemory.Use;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// The memory of the one record that a reader is working on: unpacked, decoded and written as text. It is given back
-/// when the next record begins. For one thread at a time.
+/// Accounts for the memory of the record that a reader is decompressing, decoding and rendering. The memory is released
+/// when the next record begins. Not thread-safe.
 public final class RecordMemory implements AutoCloseable {
-    /// So much is part of what every reader costs, so that ordinary records need no lock and never wait.
+    /// The memory that every reader reserves in advance, so that records of ordinary size need no lock and never wait.
     public static final int PREPAID_BYTES = 96 << 10;
-    /// Beside the window through which it is unpacked, a record has its own arrays, and text of two bytes a character
-    /// is made of them and copied.
+    /// The memory reserved per byte of a record, besides the decompression buffer. It covers the record's arrays, the
+    /// text made from them at two bytes per character, and copying.
     private static final int COPIES = 4;
-    /// A decoder asks for a few bytes at a time.
+    /// Memory is reserved in steps of this size, because decoders request only a few bytes at a time.
     private static final int STEP_BYTES = 32 << 10;
     private static final int HEADER_BYTES = 256;
 
     private final Charge charge;
     private final long recordBytesMax;
     private final int pieceBytesMax;
-    /// What the means to unpack have grown to.
+    /// The sizes to which the decompression buffers have grown.
     private long windowBytes;
     private long blockBytes;
     private long recordBytes;
@@ -41,10 +41,10 @@ public final class RecordMemory implements AutoCloseable {
         return pieceBytesMax;
     }
 
-    /// Begins the next record, before it is unpacked.
+    /// Reserves memory for the next record, before it is decompressed.
     ///
-    /// @return false if it is too large for this node
-    /// @throws Refusal if others hold the memory
+    /// @return false if the record is too large for this node
+    /// @throws Refusal if other requests hold the memory
     public boolean admits(Records before, int size) {
         current = null;
         blockBytes = before.blockBytes();
@@ -66,10 +66,10 @@ public final class RecordMemory implements AutoCloseable {
         return current = Shape.RECEIVED.of(partition, batch, at);
     }
 
-    /// Charges what is about to be made of the record.
+    /// Reserves more memory for decoding or rendering the current record.
     ///
-    /// @throws RecordTooLarge if this node never has so much
-    /// @throws Refusal if others hold the memory
+    /// @throws RecordTooLarge if that exceeds this node's limit for one record
+    /// @throws Refusal if other requests hold the memory
     public void need(long bytes) {
         assert current != null : "no record is being read";
         if (bytes > recordBytesMax - recordBytes) {
@@ -79,7 +79,7 @@ public final class RecordMemory implements AutoCloseable {
         settle();
     }
 
-    /// Nothing that was unpacked is held any more.
+    /// Releases the memory of the current record and of the decompression buffers.
     public void release() {
         windowBytes = 0;
         blockBytes = 0;

@@ -19,7 +19,8 @@ import moldau.wire.batch.Records;
 /// A consumer inside a node, whose memory is charged to [ServiceMemory]: itself, what it has fetched, and the one
 /// record that its owner is working on. A paused partition keeps nothing. For one thread at a time.
 public final class RecordReader implements AutoCloseable {
-    /// A consumer's event loop, connections and window to unpack through, and a record of ordinary size.
+    /// The fixed memory of a consumer: its event loop, connections and decompression buffer, and one record of ordinary
+    /// size.
     public static final int CONSUMER_BYTES = (192 << 10) + RecordMemory.PREPAID_BYTES;
 
     private static final Map<String, String> SETTINGS = Map.of("fetch.max.bytes", "1048576",
@@ -48,10 +49,10 @@ public final class RecordReader implements AutoCloseable {
     private final RecordMemory memory;
     private final Consumer consumer;
     private boolean needsContent = true;
-    /// When the consumer last had the memory for a response.
+    /// When the consumer was last able to reserve memory for a fetch response.
     private long fedNanos = System.nanoTime();
 
-    /// @param settings of the consumer; they overrule those by which it fetches little at a time
+    /// @param settings the consumer's settings, which override this class's small fetch sizes
     /// @throws Refusal at once if there is no memory for another consumer
     public RecordReader(ServiceMemory budget, Map<String, String> settings) {
         own = budget.open(Use.CONSUMERS);
@@ -69,13 +70,13 @@ public final class RecordReader implements AutoCloseable {
         }
     }
 
-    /// Passes over all records from now on, for an owner who only wants their offsets and times.
+    /// Skips the keys, values and headers of all further records, for a caller that needs only offsets and timestamps.
     public RecordReader withoutContent() {
         needsContent = false;
         return this;
     }
 
-    /// For everything but reading, which goes through [#poll].
+    /// Returns the consumer, for assigning, seeking and the like. Records must be read through [#poll].
     public Consumer consumer() {
         return consumer;
     }
@@ -96,9 +97,9 @@ public final class RecordReader implements AutoCloseable {
         throw ServiceMemory.busy();
     }
 
-    /// For a consumer with `max.poll.records=1`.
+    /// Returns the next record. The consumer must have `max.poll.records=1`.
     ///
-    /// @return null if no record comes in time
+    /// @return null if no record arrives in time
     public Read next(Duration timeout) {
         var taken = new ArrayList<Read>(1);
         poll(timeout, taken::add);
@@ -117,7 +118,7 @@ public final class RecordReader implements AutoCloseable {
         return consumer.admin().links().failure().hasHappened();
     }
 
-    /// Does not tell a group. Close the consumer first for that.
+    /// Closes the consumer without leaving its group. To leave the group, close [#consumer] first.
     @Override
     public void close() {
         try (own; fetched; memory) {

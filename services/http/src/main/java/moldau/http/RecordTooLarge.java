@@ -1,6 +1,6 @@
 package moldau.http;
 
-/// One record needs more memory than this node has for it, however little others hold.
+/// Thrown when a record exceeds this node's memory limit for a single record, so that retrying cannot help.
 public final class RecordTooLarge extends RuntimeException {
     /// HTTP's status for a server that lacks the room to handle a request.
     public static final int STATUS = 507;

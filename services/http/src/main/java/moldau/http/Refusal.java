@@ -9,7 +9,7 @@ import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 import org.eclipse.jetty.http.HttpException;
 
-/// A request that is refused, in words for the person in front of the page.
+/// An HTTP error response, with its status and a message for the user.
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -21,7 +21,7 @@ public final class Refusal extends RuntimeException {
         this.status = status;
     }
 
-    /// What a caller is told of a failure that is expected: of the request, of the cluster, or of the registry.
+    /// Converts an expected failure of the request, the cluster or the registry into an HTTP error.
     ///
     /// @return null if the failure is a bug
     public static Refusal of(Throwable failure) {
@@ -30,13 +30,13 @@ public final class Refusal extends RuntimeException {
             case Refused e -> new Refusal(status(e), e.words());
             case Unreachable e -> new Refusal(503, e.getMessage());
             case RecordTooLarge e -> new Refusal(RecordTooLarge.STATUS, e.getMessage());
-            // That another registry wants a password does not end the session here.
+            // An external registry's 401 becomes 403, because a 401 would end the user's console session.
             case RegistryError e ->
                     new Refusal(e.status() == 401 ? 403 : e.status() >= 500 ? 503 : e.status(), e.getMessage());
             case HttpException e -> new Refusal(e.getCode(), e.getReason());
             case IllegalArgumentException e -> new Refusal(400, e.getMessage());
             case InterruptedException _ -> new Refusal(503, "the node is shutting down");
-            // The client has reported its own failure, and the next request gets a new one.
+            // The Kafka client has already reported its failure, and the next request gets a new client.
             case KafkaException e -> new Refusal(503, e.getMessage());
             case ExecutionException _, CompletionException _ -> of(failure.getCause());
             case null, default -> null;
@@ -45,7 +45,7 @@ public final class Refusal extends RuntimeException {
 
     private static int status(Refused e) {
         return switch (e.code()) {
-            // Whoever was let in before is not any more.
+            // The caller's credentials are no longer valid, unless the failure was in TLS.
             case Errors.SASL_AUTHENTICATION_FAILED -> e.isByTls() ? 503 : 401;
             case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED,
                 Errors.CLUSTER_AUTHORIZATION_FAILED, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> 403;

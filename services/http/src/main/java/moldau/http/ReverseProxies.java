@@ -27,7 +27,7 @@ public record ReverseProxies(Predicate<String> isTrusted) {
         String caller = bare(peer);
         for (String hop : List.of(String.join(",", headers).split(",", -1)).reversed()) {
             byte[] address = isTrusted.test(caller) ? Addresses.bytes(bare(hop.strip())) : null;
-            // A caller on the proxy's machine must not pass for one on the node's.
+            // Ignore a loopback address that a remote proxy forwards, or its caller would count as local to this node.
             if (address == null || isLoopback(Addresses.text(address)) && !isLoopback(caller)) break;
             caller = Addresses.text(address);
         }

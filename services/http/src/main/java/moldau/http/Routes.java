@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Which path is answered by whom. A part of a path in braces stands for any one part:
-/// `/api/topics/{topic}`; one that ends in `*` for all that follow and no other route answers, the longest first.
+/// Maps HTTP methods and paths to handlers. A segment in braces, as in `/api/topics/{topic}`, matches any one segment.
+/// A final `*` matches the rest of a path that no other route matches, and the longest such prefix wins.
 public final class Routes {
-    /// Who may ask.
+    /// Which kinds of callers may use a route.
     enum Callers { OWN_PAGES, PROGRAMS, ANY_PAGE }
 
     record Route(String method, String[] parts, Answerer answerer, Callers callers, boolean isChange) {
-        /// What the parts in braces stand for; null if the path is another one.
+        /// Returns the path parameters, or null if the path does not match this route.
         Map<String, String> match(String[] path) {
             boolean isPrefix = isPrefix();
             if (isPrefix ? path.length < parts.length : path.length != parts.length) return null;
@@ -40,12 +40,12 @@ public final class Routes {
     private final List<Route> routes = new ArrayList<>();
     private final Set<String> auditedByBrokers = new HashSet<>();
 
-    /// Reads; changes nothing.
+    /// Adds a GET route, which must change nothing.
     public Routes get(String path, Answerer answerer) {
         return add("GET", path, answerer, Callers.OWN_PAGES);
     }
 
-    /// Changes something: only pages of this console may ask.
+    /// Adds a POST route that changes something. It is audited, and protected against requests from other sites' pages.
     public Routes post(String path, Answerer answerer) {
         routes.add(new Route("POST", path.split("/", -1), answerer, Callers.OWN_PAGES, true));
         return this;
@@ -58,17 +58,18 @@ public final class Routes {
         return this;
     }
 
-    /// As [#post], for what changes nothing in the cluster and is therefore no change for the audit log.
+    /// Like [#post], for a route that changes nothing in the cluster, and so is not audited as a change.
     public Routes postWithoutChange(String path, Answerer answerer) {
         return add("POST", path, answerer, Callers.OWN_PAGES);
     }
 
-    /// May be asked by pages of any site, and answers them nothing worth reading.
+    /// Adds a route without checks of host, origin and CSRF token. Any site's page can call it, so it must reveal
+    /// nothing sensitive.
     public Routes open(String method, String path, Answerer answerer) {
         return add(method, path, answerer, Callers.ANY_PAGE);
     }
 
-    /// For programs, which have no token; pages of other sites are kept out all the same.
+    /// Adds a route for programs, which needs no CSRF token. Host and origin are still checked.
     public Routes forPrograms(String method, String path, Answerer answerer) {
         return add(method, path, answerer, Callers.PROGRAMS);
     }
@@ -83,17 +84,17 @@ public final class Routes {
         return routes.stream().map(each -> each.method + " " + String.join("/", each.parts)).toList();
     }
 
-    /// Whether the request is for a route of [#post].
+    /// Whether the request is for a route that was added by [#post].
     ///
-    /// @throws Refusal if nobody here answers it
+    /// @throws Refusal if no route matches
     public boolean isChange(Call call) {
         return find(call).route.isChange;
     }
 
-    /// Answers as the listener does, for who decides first whose routes these are. The caller is known by now, so a
-    /// change gets its entry in the audit log.
+    /// Dispatches a request to its route, for an outer handler that has authenticated the caller and chosen these
+    /// routes. A change gets its entry in the audit log.
     ///
-    /// @throws Refusal if nobody here answers it
+    /// @throws Refusal if no route matches
     public void answer(Call call) throws Exception {
         Found found = find(call);
         if (found.route.isChange) {
@@ -103,7 +104,7 @@ public final class Routes {
         found.route.answerer.answer(call.with(found.parts));
     }
 
-    /// @throws Refusal if nobody answers it
+    /// @throws Refusal with 404 or 405 if no route matches
     Found find(Call call) {
         String[] path = call.parts();
         Found found = find(call.method(), path);

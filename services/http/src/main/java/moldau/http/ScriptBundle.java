@@ -30,7 +30,7 @@ final class ScriptBundle {
 
     private final UnaryOperator<String> sources;
     private final Map<String, String> functions = new LinkedHashMap<>();
-    /// The modules that wait for the one that is being added.
+    /// The chain of imports that leads to the module being added, for detecting cycles.
     private final Set<String> importers = new LinkedHashSet<>();
     private final List<String> importedLater = new ArrayList<>();
 

@@ -19,13 +19,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.wire.ScramMechanism;
 
-/// Values that a browser keeps for the nodes behind one address, and can neither read nor change. Every node that knows
-/// the secret can open them.
+/// An encrypted and authenticated cookie, which the browser can neither read nor change. Every node behind the same
+/// address that knows the secret can decrypt it.
 final class SealedCookie {
     /// Browsers drop a cookie of more than 4,096 bytes, so a longer value is cut into several.
     private static final int PIECE_CHARS = 3_900;
     private static final int PIECES_MAX = 3;
-    /// Tokens are Base64 already, and encoding them again would make them a third longer.
+    /// The payload is compressed: tokens are Base64 already, and encoding them again would make them a third longer.
     private static final JWEHeader HEADER = new JWEHeader.Builder(JWEAlgorithm.DIR, EncryptionMethod.A256GCM)
             .compressionAlgorithm(CompressionAlgorithm.DEF).build();
 
@@ -37,7 +37,8 @@ final class SealedCookie {
     /// @param site the address under which browsers see the nodes
     SealedCookie(String purpose, URI site, String secret) {
         isSecure = site.getScheme().equals("https");
-        // The prefix keeps other hosts of the domain from setting the cookie. Browsers do not tell ports apart.
+        // The `__Host-` prefix keeps other hosts of the domain from setting the cookie. The name includes the port,
+        // because browsers share cookies among ports.
         name = (isSecure ? "__Host-" : "") + "moldau-" + purpose + (site.getPort() < 0 ? "" : "-" + site.getPort());
         key = ScramMechanism.SHA_256.signature(secret.getBytes(UTF_8), "cookie " + purpose + " of " + site);
     }

@@ -17,7 +17,7 @@ public record ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable>
         this(memory, bugs, Audit.OFF, "", ReverseProxies.NONE);
     }
 
-    /// The same for another listener.
+    /// Returns a copy with another service name for the audit log.
     public ServiceContext named(String other) {
         return new ServiceContext(memory, bugs, audit, other, proxies);
     }
@@ -28,7 +28,7 @@ public record ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable>
                 (subject, bug) -> LoggerFactory.getLogger(ServiceContext.class).error("{} failed", subject, bug));
     }
 
-    /// For a job of a service that runs beside its requests.
+    /// Returns a guard that reports the bugs of a service's background job.
     public JobGuard guard(String name) {
         return new JobGuard(name, bug -> bugs.accept(name, bug));
     }

@@ -6,17 +6,19 @@ import java.util.concurrent.locks.ReentrantLock;
 import moldau.client.engine.consumer.FetchClaims;
 import moldau.registry.rule.SchemaCache;
 
-/// The part of a node's heap that the console, the schema registry and the REST proxy hold for their callers. Whoever
-/// is about to hold something that grows with callers or data charges it here first. For any thread.
+/// The heap budget that the console, the schema registry and the REST proxy share. Code must reserve memory here before
+/// it allocates anything that grows with the number of callers or the size of data. Thread-safe.
 public final class ServiceMemory {
-    /// Whoever waits may hold some memory already, so two can wait for each other until this time is over.
+    /// How long a reservation waits for memory. The timeout also ends the deadlock of two waiters that each hold some
+    /// already.
     private static final Duration WAIT = Duration.ofSeconds(3);
-    /// Callers who read slowly, or not at all, always leave this part of the memory to those who write.
+    /// One in this many bytes is reserved for [Use#WORK], so that slow or stalled readers cannot starve callers who
+    /// write.
     private static final int KEPT_PARTS = 8;
 
-    /// All but [#WORK] is held by readers, for as long as they like.
+    /// What memory is reserved for. Readers can hold every kind but [#WORK] indefinitely.
     public enum Use {
-        /// Consumers themselves.
+        /// The fixed overhead of each consumer.
         CONSUMERS(4),
         /// Fetch responses whose records have not been handed out.
         FETCHED(4),
@@ -59,12 +61,12 @@ public final class ServiceMemory {
         return Math.min(totalBytes / use.divisor, reach(use));
     }
 
-    /// How much may be in use altogether when something is added for this use.
+    /// Returns the limit on the total of all uses that a reservation for this use must stay within.
     private long reach(Use use) {
         return use == Use.WORK ? totalBytes : totalBytes - totalBytes / KEPT_PARTS;
     }
 
-    /// What could be added for this use now.
+    /// Returns how many bytes could be reserved for this use now.
     public long available(Use use) {
         lock.lock();
         try {
@@ -74,7 +76,8 @@ public final class ServiceMemory {
         }
     }
 
-    /// The parsed schemas of all callers. They are found by their whole text, so nobody learns anything from it.
+    /// Returns the cache of parsed schemas that all callers share. Its key is a schema's whole text, so it leaks
+    /// nothing between callers.
     public SchemaCache schemas() {
         return schemas;
     }
@@ -83,12 +86,12 @@ public final class ServiceMemory {
         return new Charge(use);
     }
 
-    /// The refusal for a caller whose request would fit if others held less.
+    /// Returns the 503 error for a request that does not fit only because other requests hold the memory.
     public static Refusal busy() {
         return new Refusal(503, "the node's memory for HTTP callers is in use; try again, or raise the heap");
     }
 
-    /// What one owner holds. Nothing can be added to it once it is closed.
+    /// One owner's memory reservation. It cannot grow once it is closed.
     public final class Charge implements FetchClaims.Source, AutoCloseable {
         private final Use use;
         private volatile long held;
@@ -122,9 +125,9 @@ public final class ServiceMemory {
             return add(bytes, 0);
         }
 
-        /// Waits a little for others to give memory back.
+        /// Reserves more memory, and waits briefly if too little is free.
         ///
-        /// @throws Refusal with 503 if they do not, and at once with 413 if there can never be enough
+        /// @throws Refusal with 503 if the wait times out, and at once with 413 if there can never be enough
         public void add(long bytes) {
             if (bytes > limit() - held) {
                 throw new Refusal(413, "the request needs more than the " + (limit() >> 20) + " MiB that this node has"
@@ -164,7 +167,7 @@ public final class ServiceMemory {
             }
         }
 
-        /// Gives back all but so many bytes.
+        /// Reduces the reservation to at most `bytes`.
         public void shrinkTo(long bytes) {
             remove(Math.max(0, held - bytes));
         }

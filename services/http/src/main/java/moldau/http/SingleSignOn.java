@@ -34,7 +34,7 @@ public final class SingleSignOn {
     private static final Logger LOG = LoggerFactory.getLogger(SingleSignOn.class);
     /// Tells the page that the token is `due` for renewal, or has `expired`, in which case the request had no effect.
     private static final String RENEW_HEADER = "Moldau-Renew";
-    /// As the audit log calls it.
+    /// The name of this login mechanism in the audit log.
     private static final String MECHANISM = "OpenID Connect";
     private static final int PROVIDER_REQUESTS_MAX = 32;
     private static final int ENDED_MAX = 10_000;
@@ -50,7 +50,7 @@ public final class SingleSignOn {
         }
     }
 
-    /// A login that its access token proves at present.
+    /// A login whose access token has just been verified.
     record Proof(String login, String token, Claims claims) {}
 
     /// @param refreshToken null if the login ends with its access token
@@ -91,8 +91,8 @@ public final class SingleSignOn {
     private final Logins<?> logins;
     private final LoginAttempts attempts;
     private final SealedCookie sessions;
-    /// A provider that hangs must not take the listener's threads. Anybody can try to log in, so those who have logged
-    /// in do not wait for the same turns.
+    /// Limit the concurrent requests to the provider, so that one that hangs cannot occupy all of the listener's
+    /// threads. Anybody can try to log in, so logged-in users have separate permits.
     private final Semaphore newcomers = new Semaphore(PROVIDER_REQUESTS_MAX);
     private final Semaphore members = new Semaphore(PROVIDER_REQUESTS_MAX);
     /// The logins that have ended on this node, the oldest first. Other nodes refuse them when their tokens expire.
@@ -119,7 +119,8 @@ public final class SingleSignOn {
         String origin = call.header("Origin");
         String next;
         if (origin != null && !origin.equals(setup.url.toString())) {
-            // The provider leads back to the public address, where a cookie of this one would be missing.
+            // Restart the login at the public URL. The provider redirects there, and a cookie set for this origin would
+            // be missing.
             next = loginPage + "?to=" + URLEncoder.encode(to, StandardCharsets.UTF_8);
         } else {
             Attempt attempt = Attempt.random();
@@ -148,7 +149,7 @@ public final class SingleSignOn {
                 .writeStringProperty("to", begun.to()).writeEndObject());
     }
 
-    /// @param given what the provider has put into the address
+    /// @param given the query parameters of the provider's redirect
     private Session redeem(Given given, Attempt attempt) {
         if (!given.text("iss", provider.issuer()).equals(provider.issuer())) {
             throw new Refusal(403, "The response comes from another identity provider");
@@ -288,7 +289,7 @@ public final class SingleSignOn {
         }
     }
 
-    /// @throws Refusal with 403 if the provider says no, and with 503 if it cannot be asked
+    /// @throws Refusal with 403 if the provider refuses the request, and with 503 if it is unavailable
     private static <T> T ask(Semaphore turns, ProviderRequest<T> request) {
         if (!turns.tryAcquire()) {
             throw new Refusal(503, "Too many logins are waiting for the identity provider; try again");

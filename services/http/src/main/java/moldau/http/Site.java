@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/// The files of the pages, packed once and kept: together they are smaller than one photograph.
+/// Serves the static files of the web pages. They are small, so each is gzipped once and cached in memory.
 public final class Site implements Answerer {
     private record Kept(byte[] packed, String tag) {}
 
@@ -40,7 +40,7 @@ public final class Site implements Answerer {
     private final String version;
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
 
-    /// @param folder of resources beside that class
+    /// @param folder the resource directory of the files, relative to the class `beside`
     public Site(Class<?> beside, String folder) {
         this(beside, folder, "");
     }
@@ -89,7 +89,7 @@ public final class Site implements Answerer {
         }
     }
 
-    /// @return null if there is none
+    /// Returns the cached, gzipped file, or null if it does not exist.
     private Kept file(String name) throws IOException {
         Kept known = kept.get(name);
         if (known != null) return known;
@@ -106,7 +106,7 @@ public final class Site implements Answerer {
         return file;
     }
 
-    /// @return null if there is none
+    /// Returns the uncompressed content of a file or bundle, or null if it does not exist.
     private byte[] content(String name) {
         Matcher bundle = BUNDLE.matcher(name);
         if (version.isEmpty() || !bundle.matches() && !name.endsWith(".html")) return resource(name);

@@ -6,10 +6,10 @@ import java.util.function.Consumer;
 
 /// How callers with a bearer token reach the cluster: through a Kafka listener that accepts the same tokens.
 public interface TokenAccess {
-    /// What a valid token says.
+    /// The claims of a valid token.
     ///
     /// @param groups null if the token has left them out, so that brokers cannot know them
-    /// @param listener the one that accepts it
+    /// @param listener the Kafka listener that accepts the token
     record Claims(String user, Set<String> groups, long expiresMs, String listener) {}
 
     /// Checks a token by the rules of the Kafka listener. Blocks if the provider is asked for a new key.
@@ -22,7 +22,7 @@ public interface TokenAccess {
     /// @param expired is given the user of a genuine token that is refused for its age
     Claims check(String token, Consumer<String> expired);
 
-    /// The cluster as a user sees it from an address. Does not connect yet.
+    /// Creates the Kafka clients for a user who calls from `address`, without connecting them.
     ///
     /// @param authentication the client settings that provide the user's tokens
     CallerClients of(Logins.Owner owner, Map<String, String> authentication, String address);

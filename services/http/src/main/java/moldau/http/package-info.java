@@ -1,3 +1,3 @@
-/// A small face over the HTTP server: [Routes] says who answers what, [Call] is one request and its
-/// answer, [Events] a stream of news to one page, [Gate] who may come in.
+/// A thin layer over the HTTP server. [Routes] maps paths to handlers, [Call] is one request with its response,
+/// [Events] is a stream of server-sent events, and [Gate] checks a request's host and origin.
 package moldau.http;

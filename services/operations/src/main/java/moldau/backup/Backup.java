@@ -46,7 +46,8 @@ public final class Backup {
     static final String SCHEMAS = "_schemas";
     static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
     private static final String TRANSACTIONS = "__transaction_state";
-    /// No backup has these, and metadata tells that a topic is internal only to those who may describe it.
+    /// Internal topics, which are never backed up. They are listed by name, because metadata marks a topic as internal
+    /// only for users who may describe it.
     private static final Set<String> INTERNAL =
             Set.of("__consumer_offsets", TRANSACTIONS, "__share_group_state", REMOTE_LOG_METADATA);
     /// The names that Streams gives to repartition topics, also to those of foreign-key joins.
@@ -61,7 +62,7 @@ public final class Backup {
     private final Consumer<String> notes;
     private final long startedMs;
     private final String id;
-    /// The topics that exist and are chosen, and that this backup still does not stand for.
+    /// Selected topics that exist but could not be backed up. Pruning keeps the older backups that have them.
     private final Set<String> leftOut = new HashSet<>();
     /// What the rounds so far have copied.
     private final Map<CopyKey, Partition> copies = new ConcurrentHashMap<>();
@@ -115,7 +116,7 @@ public final class Backup {
         this.admin = admin;
         this.store = store;
         this.options = options;
-        // Each round finds the same things to say.
+        // Report each note only once, because every round would repeat it.
         Set<String> said = ConcurrentHashMap.newKeySet();
         this.notes = note -> {
             if (said.add(note)) notes.accept(note);
@@ -169,7 +170,8 @@ public final class Backup {
                 new Manifest.Coverage(last.cut.wallMs(), uncopied, flaws));
     }
 
-    /// While a partition has no leader, any broker may become it.
+    /// Returns the leaders of tiered partitions. If one has no leader, returns all brokers, since any may become its
+    /// leader.
     private List<Integer> tierLeaders(List<Source> sources) {
         List<Integer> leaders = sources.stream().filter(each -> each.config("remote.storage.enable").equals("true"))
                 .flatMap(each -> each.topic.partitions().stream()).map(each -> each.leaderId()).distinct().toList();
@@ -202,8 +204,8 @@ public final class Backup {
         }
     }
 
-    /// Metadata leaves out the topics that the user may not describe. A backup without them would look complete, and
-    /// would push out the backups that have them.
+    /// Fails if the user may not describe a selected topic. Metadata omits such topics, so the backup would look
+    /// complete, and pruning would delete the backups that have them.
     private void checkHidden(List<MetadataResponse.Topic> visible) {
         var names = new TreeSet<>(admin.configured(Admin.TOPIC));
         visible.forEach(each -> names.remove(each.name()));
@@ -228,7 +230,8 @@ public final class Backup {
         return topic.equals(SCHEMAS) || options.topics().matcher(topic).matches();
     }
 
-    /// Offsets that were read for such a topic may be those of the deleted one, and would skip records of the new one.
+    /// Returns the topics that were deleted and created again between two listings. Their groups' offsets may belong to
+    /// the deleted topic, and would skip records of the new one.
     static Set<String> createdAgain(List<MetadataResponse.Topic> before, List<MetadataResponse.Topic> after) {
         Map<String, Uuid> ids = before.stream()
                 .collect(Collectors.toMap(MetadataResponse.Topic::name, MetadataResponse.Topic::topicId));
@@ -288,7 +291,8 @@ public final class Backup {
         }
     }
 
-    /// A transaction in the cut may have written to a partition that was created after the topics were listed.
+    /// Whether partitions were created after the topics were listed. A transaction in the backup may have written to
+    /// them.
     private boolean hasGrown(List<MetadataResponse.Topic> before, List<MetadataResponse.Topic> after) {
         var counts = new HashMap<Uuid, Integer>();
         before.forEach(each -> counts.put(each.topicId(), each.partitions().size()));
@@ -306,7 +310,8 @@ public final class Backup {
                 + " records in " + first + ", because their deletion or compaction kept overtaking it."));
     }
 
-    /// The topic may have been created during the backup. It is a round of its own, for the names of its files.
+    /// Copies the schema topic, which is looked up again because it may have been created during the backup. A new
+    /// round number keeps its file names distinct.
     private List<Topic> copySchemas(ClusterCut others) {
         round++;
         List<Source> schemas = sources(admin.topics().stream().filter(each -> each.name().equals(SCHEMAS)).toList());
@@ -315,9 +320,10 @@ public final class Backup {
         return topics(schemas);
     }
 
-    /// A request for the offsets of many partitions fails as a whole if one of their topics is deleted.
+    /// Reads the offsets at which the backup ends. That request fails as a whole if a topic was deleted, so it is
+    /// retried without such topics.
     ///
-    /// @param sources loses the topics that are deleted
+    /// @param sources deleted topics are removed from this list
     private ClusterCut cut(List<Source> sources, Function<Set<TopicPartition>, ClusterCut> take) {
         while (true) {
             try {
@@ -349,7 +355,8 @@ public final class Backup {
         return owners;
     }
 
-    /// Brings [#copies] up to the cut. A partition that is gone has no copy afterwards.
+    /// Copies each partition up to its end offset in `cut`, and records it in [#copies]. A deleted partition is removed
+    /// from there.
     private void copy(List<Source> sources, ClusterCut cut) {
         Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
         Map<TopicPartition, Source> owners = owners(sources);

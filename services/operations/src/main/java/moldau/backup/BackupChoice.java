@@ -19,7 +19,7 @@ final class BackupChoice {
         this.ids = store.ids();
     }
 
-    /// Of all backups, the oldest first.
+    /// Returns the ids of all backups, the oldest first.
     List<String> ids() {
         return ids;
     }
@@ -38,7 +38,7 @@ final class BackupChoice {
         try {
             return store.summaryIfKept(id).filter(it -> !it.isPartial()).isPresent();
         } catch (BackupFailure e) {
-            // A damaged backup is no choice, and must not stop the restore of another.
+            // Skip a damaged backup, so that it does not prevent the restore of another.
             if (e.kind() != BackupFailure.Kind.DAMAGED) throw e;
             return false;
         }

@@ -13,7 +13,7 @@ public final class BackupFailure extends RuntimeException {
         this.kind = kind;
     }
 
-    /// @param file with its whole location
+    /// @param file the file's full path or URL
     static BackupFailure damaged(String file, String how) {
         return new BackupFailure(Kind.DAMAGED, "the backup file " + file + " " + how);
     }

@@ -9,7 +9,7 @@ import moldau.backup.Manifest.Summary;
 /// Deletes what backups left behind that did not complete. A later backup may have taken over some of their files, so
 /// a file goes only if no manifest and no checkpoint lists it.
 final class BackupLeftovers {
-    /// After this time, nobody is expected to resume a backup of other topics.
+    /// After this time, the checkpoint of a backup with another topic selection counts as abandoned.
     private static final long ABANDONED_MS = Duration.ofDays(7).toMillis();
 
     private final BackupStore store;

@@ -59,7 +59,8 @@ final class BackupLock implements AutoCloseable {
 
     private void claimId() {
         mark(claim, wallMs.getAsLong());
-        // In this order, because a backup that has this id writes its manifest before it gives up its claim.
+        // Check claims before manifests: another backup with this id writes its manifest before it deletes its claim,
+        // so one of the two is seen.
         boolean isTaken = store.list(FOLDER).stream().anyMatch(each -> each.startsWith(id) && !each.equals(claim))
                 || store.checkpointIds().contains(id) || store.ids().contains(id);
         if (isTaken) throw BackupFailure.busy("another backup to " + store + " has the id " + id + ". Try again");
@@ -79,7 +80,8 @@ final class BackupLock implements AutoCloseable {
         for (String other : others) {
             if (other.matches(CLAIM) && !isFresh(other)) store.delete(FOLDER + other);
         }
-        // A backup that is only now writing its first marker would find this one's, and give up anyway.
+        // Deleting half-written markers is safe: a backup that is only now writing its first marker will find ours and
+        // give up.
         for (String other : store.listUnfinished(FOLDER)) {
             boolean isOfBackup = other.matches(BackupStore.ID) || other.matches(CLAIM);
             if (isOfBackup && !other.startsWith(id)) store.delete(FOLDER + other);
@@ -91,7 +93,7 @@ final class BackupLock implements AutoCloseable {
             String text = new String(store.readWhole(FOLDER + name), StandardCharsets.UTF_8).strip();
             return text.matches("\\d{1,18}") && wallMs.getAsLong() - Long.parseLong(text) < STALE_MS;
         } catch (StoreFault e) {
-            // Its backup may have ended since the listing.
+            // The marker's backup may have ended, and deleted the marker, since the listing.
             if (store.list(FOLDER).contains(name)) throw e;
             return false;
         }

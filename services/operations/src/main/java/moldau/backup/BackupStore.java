@@ -31,7 +31,7 @@ import moldau.base.objectstore.StoreFault;
 /// ```
 public final class BackupStore implements AutoCloseable {
     static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
-    /// Up to this time, ids sort as their times do.
+    /// The latest time for which backup ids sort in chronological order.
     static final long ID_MS_MAX = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
     private static final DateTimeFormatter ID_FORMAT =
@@ -71,8 +71,8 @@ public final class BackupStore implements AutoCloseable {
         return keys.encrypts();
     }
 
-    /// Whoever can write to the location can put an unencrypted backup there. So a reader who has keys calls this, and
-    /// then gets no manifest that is not signed.
+    /// Makes this store reject unencrypted manifests if it has keys. They are not signed, so anybody who can write to
+    /// the location could have forged them.
     public void refuseUnencryptedIfKeyed() {
         refusesUnencrypted = !keys.pairs().isEmpty();
     }
@@ -120,7 +120,7 @@ public final class BackupStore implements AutoCloseable {
         return ManifestText.summary(opened.text(), nameOf(key), opened.keyPair());
     }
 
-    /// Needs no key, and proves nothing.
+    /// Whether a manifest's header says that it is encrypted. This needs no key, and verifies nothing.
     boolean looksEncrypted(String id) {
         return ManifestSeal.isSealed(beginning(manifestKey(id)));
     }
@@ -249,7 +249,8 @@ public final class BackupStore implements AutoCloseable {
         throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + size + " bytes");
     }
 
-    /// A store that does not answer says nothing about the backup, which is damaged only if the file is not listed.
+    /// Returns the exception for a failed read. The backup counts as damaged only if the file is missing from the
+    /// listing; otherwise the store is at fault.
     private RuntimeException whyUnread(RecordFile file, StoreFault fault) {
         int slash = file.key().lastIndexOf('/') + 1;
         if (list(file.key().substring(0, slash)).contains(file.key().substring(slash))) return fault;

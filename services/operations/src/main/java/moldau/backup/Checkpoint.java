@@ -21,7 +21,7 @@ final class Checkpoint {
     private final BackupStore store;
     private final Summary backup;
     private final LongSupplier wallMs;
-    /// By topic id.
+    /// The progress of each topic, by topic id.
     private final Map<String, Topic> topics = new TreeMap<>();
     private final long startedMs;
     private long savedMs;
@@ -55,7 +55,9 @@ final class Checkpoint {
         return copied.files().isEmpty() ? null : copied;
     }
 
-    /// @param copied has only durable files
+    /// Records a partition's progress, and saves the checkpoint periodically.
+    ///
+    /// @param copied must list only files that are durably stored
     synchronized void reached(String topicId, TopicPartition name, Partition copied) {
         Topic topic = topics.getOrDefault(topicId, new Topic(name.topic(), topicId, 0, Map.of(), Map.of(), List.of()));
         var partitions = new ArrayList<>(topic.partitions());
@@ -71,7 +73,7 @@ final class Checkpoint {
         reached(topicId, name, NOTHING);
     }
 
-    /// @return whether the location has this checkpoint, which it does not unless there was progress
+    /// Stores the checkpoint if it has changed. Returns whether it has ever been stored, which requires some progress.
     synchronized boolean save() {
         if (!isChanged) return isSaved;
         savedMs = wallMs.getAsLong();

@@ -12,13 +12,14 @@ import moldau.backup.ClusterState.GroupOffsets;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 
-/// Where a backup ends: the offsets of groups and partitions at one moment.
+/// The offsets of groups and partitions at one moment, at which a backup ends.
 ///
-/// Groups are read before the ends, so none is beyond the records. Commits pause meanwhile, so a transaction is
-/// committed below the ends of all its partitions and in its group's offsets, or nowhere. A restore aborts the latter.
+/// Group offsets are read before end offsets, so no group is ahead of the records. Transaction commits pause meanwhile,
+/// so a transaction is either committed in all its partitions and its group's offsets, or in none. A restore aborts the
+/// uncommitted ones.
 ///
-/// @param wallMs when all had been read
-/// @param standing of the transaction coordinators meanwhile
+/// @param wallMs when all offsets had been read
+/// @param standing the state of the transaction coordinators while the offsets were read
 record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Long> starts,
         Map<TopicPartition, Long> ends, CommitPause.Standing standing) {
     /// The longest that commits wait, in each attempt. They go on as soon as the offsets are read.
@@ -29,11 +30,11 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
     /// @param backup see [CommitPause]
     static ClusterCut take(Admin admin, String backup, Set<TopicPartition> partitions, Consumer<String> notes) {
         var groups = new GroupInventory(admin, notes);
-        // No transaction changes a share group.
+        // Share groups can be read before the pause, because no transaction changes them.
         List<GroupOffsets> shares = groups.shares();
         var standing = CommitPause.Standing.UNSETTLED;
         for (int pauseMs : PAUSES_MS) {
-            // This opens the connections and waits for missing leaders, which commits should not have to wait for.
+            // A trial read opens the connections and waits for missing leaders, so that neither lengthens the pause.
             read(admin, groups, shares, partitions, standing);
             try (var pause = new CommitPause(admin.links(), backup, pauseMs)) {
                 standing = pause.begin();
@@ -68,7 +69,8 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
         return new ClusterCut(admin.links().wallMs(), groups, starts, ends, standing);
     }
 
-    /// Without a pause, this at least gets the results of all that the groups' offsets count as done.
+    /// Waits a limited time for the open transactions to end. If commits cannot be paused, the backup then at least has
+    /// the output of all records that groups have committed.
     private static void awaitTransactions(Admin admin, Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
         long deadlineMs = admin.links().nowMs() + TRANSACTIONS_WAIT_MS;

@@ -52,10 +52,10 @@ public record ClusterState(
         }
     }
 
-    /// It has no leader epoch, because a restored partition has epochs of its own. A consumer whose committed epoch is
-    /// higher than the partition's would wait forever.
+    /// A group's offset in one partition. The leader epoch is left out, because a restored partition has new epochs,
+    /// and a consumer whose committed epoch is higher than the partition's would wait forever.
     ///
-    /// @param state for a share group, what brokers say of the records beyond `offset`, in Base64; null if not known
+    /// @param state for a share group, the delivery state of the records beyond `offset`, in Base64; null if not known
     public record Offset(String topic, int partition, long offset, String metadata, String state) {
         public Offset(String topic, int partition, long offset, String metadata) {
             this(topic, partition, offset, metadata, null);
@@ -73,7 +73,7 @@ public record ClusterState(
     /// @param group null for the defaults of all brokers
     public record Settings(String group, Map<String, String> configs) {}
 
-    /// The numbers are those of the protocol.
+    /// An ACL, with the numeric codes of the Kafka protocol.
     public record Acl(
             int resourceType, String resourceName, int patternType, String principal, String host, int operation,
             int permission) {}

@@ -55,7 +55,7 @@ final class CommitPause implements AutoCloseable {
         }
     }
 
-    /// @return how the coordinators have stood all the time since [#begin] returned
+    /// Ends the pause. Returns the state that has held for the coordinators ever since [#begin] returned.
     Standing end() {
         isOver = true;
         return ask(0);

@@ -24,7 +24,7 @@ final class EarlierCopies {
     private final Checkpoint checkpoint;
     private final boolean isFull;
     private final Consumer<String> notes;
-    /// Those of the last backup, by topic id.
+    /// The topics of the last backup, by topic id.
     private final Map<String, Topic> topics = new HashMap<>();
     private final Set<RecordFile> files = new HashSet<>();
     private long lastStartedMs;
@@ -74,7 +74,8 @@ final class EarlierCopies {
         }
     }
 
-    /// A cluster that was erased must not push the backups of its predecessor out of the location.
+    /// Fails if the last backup is of another cluster. Otherwise the backups of a wiped cluster would cause the old
+    /// cluster's to be pruned.
     private void checkCluster(Manifest last, String clusterId, List<MetadataResponse.Topic> live) {
         Set<String> liveIds = live.stream().map(each -> each.topicId().toString()).collect(Collectors.toSet());
         boolean sharesTopics = last.topics().stream().anyMatch(each -> liveIds.contains(each.id()));
@@ -110,8 +111,8 @@ final class EarlierCopies {
         return wrong == null ? before : null;
     }
 
-    /// A copy that only grows would keep for ever the values that the topic has removed. Whether it has missed a
-    /// tombstone is for [PartitionBackup] to find out.
+    /// Whether an earlier copy can be extended. That of a compacted partition must be recent and not have grown too
+    /// much, or it would keep removed values for ever. [PartitionBackup] checks for missed tombstones.
     private static boolean isCurrent(Partition copy, long copiedMs, long wallMs, Compaction compaction) {
         return compaction == null || wallMs - copiedMs < compaction.tombstoneMs / 2
                 && wallMs - copy.fullMs() < Math.max(compaction.lagMsMax, compaction.tombstoneMs)

@@ -42,7 +42,8 @@ final class GroupInventory {
         this.notes = notes;
     }
 
-    /// All groups but share groups. Commits wait while this runs, so it asks for many groups at once.
+    /// Returns the committed offsets of all groups but share groups. Requests are batched, because transaction commits
+    /// are paused while this runs.
     List<GroupOffsets> committed() {
         var missing = new TreeSet<String>();
         listGroups().stream().filter(each -> !isShare(each)).forEach(each -> missing.add(each.groupId()));
@@ -131,7 +132,7 @@ final class GroupInventory {
         }
     }
 
-    /// The groups of the coordinators that run, which must have loaded them.
+    /// Lists the groups of the running coordinators, and retries while one is still loading.
     List<ListGroupsResponse.Group> listLoadedGroups() {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {

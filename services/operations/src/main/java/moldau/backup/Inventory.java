@@ -81,7 +81,8 @@ public final class Inventory {
         };
     }
 
-    /// All that a backup copies, but what has to be read as one [ClusterCut].
+    /// Reads the state that a backup copies, except for topics, schemas and group offsets, which belong to a
+    /// [ClusterCut].
     ClusterState readWithoutGroups() {
         Set<StateKind> kinds = EnumSet.complementOf(EnumSet.of(StateKind.TOPICS, StateKind.SCHEMAS, StateKind.GROUPS));
         kinds.removeIf(each -> each.inBackup() != StateKind.Fate.COPIED);

@@ -30,7 +30,7 @@ final class KeyRequirement {
         this.notes = notes;
     }
 
-    /// For every backup that has no key. The demand of one broker is enough, and no option of the command lifts it.
+    /// Fails an unencrypted backup if any broker requires encryption. No option of the command overrides this.
     void checkNotDemanded() {
         List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
         int silent = 0;
@@ -49,7 +49,8 @@ final class KeyRequirement {
         }
     }
 
-    /// For a backup that has no key, and that the operator has not allowed.
+    /// Checks an unencrypted backup that the operator has not explicitly allowed. Fails if the last backup was
+    /// encrypted, and warns if secrets are exposed.
     ///
     /// @param tierLeaders the brokers that lead the backup's tiered partitions
     /// @return whether the backup stores secrets in clear text
@@ -64,7 +65,7 @@ final class KeyRequirement {
                 : null;
         if (exposed == null) return false;
         notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text.");
-        // The command cuts a long note short.
+        // The remedy is a separate note, because the command truncates long notes.
         notes.accept(REMEDY + ".");
         return true;
     }

@@ -12,13 +12,14 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state, 
         this(summary, topics, state, new Coverage(0, List.of(), List.of()));
     }
 
-    /// What a backup stands for.
+    /// The point in time that a backup represents, and its known omissions.
     ///
     /// @param cutMs when its end offsets had been read; 0 if that is not known
     /// @param leftOut a line for each kind of state that the cluster had and the backup lacks
-    /// @param flaws a sentence for each reason why it may not be one consistent cut
+    /// @param flaws a sentence for each reason why it may not be a consistent snapshot
     public record Coverage(long cutMs, List<String> leftOut, List<String> flaws) {
-        /// These texts stand beside the summary, which has to stay small.
+        /// Longer texts are truncated, because they share the manifest's first line with the summary, which has to stay
+        /// small.
         private static final int CHARS_MAX = 300;
 
         public Coverage {

@@ -66,7 +66,7 @@ final class ManifestSeal {
         return ByteBuffer.allocate(name.length + header.length).put(name).put(header).array();
     }
 
-    /// A file of another format is returned as it is.
+    /// Verifies and decrypts a manifest. An unencrypted file is returned unchanged.
     ///
     /// @param isWhole false if `stored` is only the beginning of the file. The text then has at least the summary.
     Opened open(byte[] stored, boolean isWhole) {

@@ -107,10 +107,10 @@ final class ManifestText {
         return all.stream().map(each).toList();
     }
 
-    /// Reads only the first line, which no checksum has confirmed then.
+    /// Parses the summary in the manifest's first line, without verifying the checksum.
     ///
-    /// @param file for messages
-    /// @param keyPair with which the text was decrypted, or null
+    /// @param file the file's name in error messages
+    /// @param keyPair the key pair that decrypted the text, or null
     static Summary summary(byte[] bytes, String file, String keyPair) {
         int end = 0;
         while (end < bytes.length && bytes[end] != '\n') end++;
@@ -184,7 +184,7 @@ final class ManifestText {
 
     private static Offset offset(JsonFields it) {
         String state = it.text("state", null);
-        // A restore must find a bad state before it has changed anything.
+        // Validate the Base64 now, so that a restore fails before it has changed anything.
         if (state != null) Base64.getDecoder().decode(state);
         return new Offset(
                 it.text("topic"), it.number("partition"), whole(it, "offset"), it.text("metadata", ""), state);

@@ -25,7 +25,8 @@ import moldau.wire.message.OffsetForLeaderEpochResponse;
 final class PartitionBackup {
     /// A last file below this size is written again with the new batches, so that slow partitions have few files.
     private static final int SMALL_FILE_BYTES = 1 << 20;
-    /// A backup that is slower than the compaction must end all the same.
+    /// How often the end offset may be extended because of compaction, so that a backup that is slower than the cleaner
+    /// still ends.
     private static final int EXTENSIONS_MAX = 10;
     private static final int FRESH_STARTS_MAX = 3;
 
@@ -38,7 +39,7 @@ final class PartitionBackup {
     private final Consumer<String> notes;
     private final Consumer<Partition> progress;
     private final List<RecordFile> files = new ArrayList<>();
-    /// What the copy goes on from; null if it begins at the partition's start.
+    /// The earlier copy that this one extends; null if it begins at the log start offset.
     private Partition continued;
     private long start;
     private long beganMs;
@@ -47,7 +48,8 @@ final class PartitionBackup {
     /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
     private long replacedBelow;
     private final MissedDeletions deletions = new MissedDeletions();
-    /// Whether the copy holds records whose tombstone or marker it may never get. It then begins again.
+    /// Whether compaction has removed a tombstone or transaction marker that already copied records may need. The copy
+    /// then restarts.
     private boolean isSpoiled;
     private boolean hasUnexplainedGap;
     private int freshStarts;
@@ -117,13 +119,14 @@ final class PartitionBackup {
         return new Partition(Math.min(start, end), end, lastEpoch, fullBytes, fullMs, all);
     }
 
-    /// Whether all that is left is a small file in which records were deleted. Each backup would take them over.
+    /// Whether the only file still needed is a small one that contains deleted records. Small files are rewritten into
+    /// each new backup, which would keep those records indefinitely.
     private boolean wouldCarryDeleted(Partition before) {
         List<RecordFile> left = before.files().stream().filter(each -> each.end() > start).toList();
         return start > before.start() && left.size() == 1 && left.getFirst().bytes() < SMALL_FILE_BYTES;
     }
 
-    /// Whether the log still goes on from what the last backup has.
+    /// Whether the log continues the last backup's copy without a gap or a truncation.
     private boolean continues(Partition before, long end) {
         if (before.end() < start) {
             notes.accept("Offsets " + before.end() + " to " + (start - 1) + " of " + name
@@ -194,7 +197,7 @@ final class PartitionBackup {
         }
     }
 
-    /// Retention has overtaken the copy. The backup then begins where the log begins now.
+    /// Skips to the log start offset, after retention has deleted records that were not copied yet.
     private void skipDeleted() {
         long first = admin.offsets(List.of(name), Admin.EARLIEST).get(name);
         if (first <= position) {

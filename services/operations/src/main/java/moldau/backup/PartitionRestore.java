@@ -46,7 +46,7 @@ final class PartitionRestore {
     private final long earlierEnd;
     private final TimedRecords timed;
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
-    /// The bytes of a batch that the last piece of a file ended in.
+    /// The start of a batch that was split at the end of the last chunk read from a file.
     private ByteBuffer rest = ByteBuffer.allocate(0);
     /// The offset after the last batch that was read, and the end that the leader has confirmed.
     private long position;
@@ -86,7 +86,8 @@ final class PartitionRestore {
         this.end = partition.end();
     }
 
-    /// Asks the leader, which answers only when it refuses producers.
+    /// Asks the leader whether the partition is empty. The request succeeds only once the leader rejects producers, so
+    /// the answer stays true.
     boolean isEmpty() {
         return ask(new WriteTxnMarkersRequest.Restore(topicId, name.partition(), 0, 0, false, new byte[0]))
                 .endOffset() == 0;
@@ -101,7 +102,7 @@ final class PartitionRestore {
             else store.read(file, piece -> take(file, piece));
             progress.accept(file.bytes());
         }
-        // An empty batch holds the end where the last offsets have no records.
+        // If the last offsets have no records, an empty batch advances the log to its end offset.
         if (end > 0 && (position < end || end == partition.start())) add(empty(end - 1));
         assert position <= end && end <= partition.end() : name + " is at " + position + " of " + end;
         int aborted = send(true).abortedTransactions();
@@ -162,8 +163,8 @@ final class PartitionRestore {
         add(batch);
     }
 
-    /// After a failback or an unclean election, two backups have different records at the same offsets. Joined, they
-    /// would make a log that never existed.
+    /// Whether this batch covers the last restored offset with another leader epoch. That happens after a failback or
+    /// an unclean election, and joining the two backups would make a log that never existed.
     private boolean differsFromTheLast(Batch batch) {
         boolean hasLastOffset = batch.baseOffset() < position && batch.nextOffset() >= position;
         return hasLastOffset && !followsDamage && lastEpoch >= 0 && batch.leaderEpoch() != lastEpoch;

@@ -9,16 +9,16 @@ import java.util.function.Predicate;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Summary;
 
-/// Deletes the old backups that a new one covers.
+/// Deletes the old backups that a new one supersedes.
 ///
-/// Jobs with different selections of topics may share a location. Only backups of the new one's selection count
-/// towards the number to keep, and none is deleted that has a topic which the new one does not stand for. It
-/// stands for no topic of another cluster.
+/// Jobs with different selections of topics may share a location. Only backups with the new one's selection count
+/// towards the number to keep. A backup is never deleted if it has a topic that the new one does not cover, or is of
+/// another cluster.
 final class Pruning {
     private final BackupStore store;
     private final Summary newest;
     private final Predicate<String> coversTopic;
-    /// The keys of the files that the backups list which stay.
+    /// The keys of the files that the retained backups refer to.
     private final Set<String> needed = new HashSet<>();
 
     /// @param coversTopic whether the new backup has a topic of this name, or would have it if it existed
@@ -28,9 +28,10 @@ final class Pruning {
         this.coversTopic = coversTopic;
     }
 
-    /// Files go before their manifest, so that the next backup finishes what a crash interrupts.
+    /// Deletes the superseded backups beyond the newest `count`. Record files are deleted before their manifest, so
+    /// that the next backup can finish an interrupted deletion.
     ///
-    /// @throws BackupFailure if a manifest cannot be read, after deleting what that backup cannot need
+    /// @throws BackupFailure if a manifest cannot be read, after deleting the files that its backup cannot need
     void keep(int count) {
         var old = new ArrayList<String>();
         var unread = new TreeMap<String, BackupFailure>();
@@ -43,7 +44,8 @@ final class Pruning {
                 unread.put(id, e);
                 continue;
             }
-            // A backup from a clock that ran ahead sorts after the new one, and must not push it out.
+            // A backup made with a clock that ran ahead sorts after the new one, and must not cause the new one's
+            // deletion.
             if (kept >= count && id.compareTo(newest.id()) < 0 && isCovered(each)) {
                 old.add(id);
                 continue;
@@ -59,10 +61,11 @@ final class Pruning {
         if (!unread.isEmpty()) throw unread.lastEntry().getValue();
     }
 
-    /// A manifest that cannot be read may only lack its key pair, and may list any file that was written up to its
-    /// backup. For each such file a backup stays that lists it, or nothing would ever delete the file.
+    /// Protects the files that an unreadable manifest may refer to, which are all written up to its backup. It may be
+    /// intact and only lack its key pair. For each such file, one old backup that lists it is retained, or nothing
+    /// would ever delete the file.
     ///
-    /// @return the old backups that can go
+    /// @return the old backups that can be deleted
     private List<String> spareFilesUpTo(String unreadId, List<String> old) {
         var going = new ArrayList<String>();
         for (String id : old) {

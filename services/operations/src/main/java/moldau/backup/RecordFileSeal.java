@@ -20,7 +20,7 @@ final class RecordFileSeal {
     private final byte[] key;
     private long chunks;
 
-    /// @param secret as a [RecordFile] has it
+    /// @param secret the file's AES key in hexadecimal
     RecordFileSeal(String secret) {
         this.key = HexFormat.of().parseHex(secret);
     }

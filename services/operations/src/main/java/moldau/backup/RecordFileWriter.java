@@ -16,7 +16,7 @@ final class RecordFileWriter implements AutoCloseable {
     private final List<RecordFile> files = new ArrayList<>();
     private ObjectStore.Upload upload;
     private MessageDigest digest;
-    /// Of the open file; null if backups are not encrypted.
+    /// The AES key of the open file; null if backups are not encrypted.
     private String secret;
     private long bytes;
     private long end;

@@ -39,8 +39,8 @@ public final class Restore {
     static final String MARK = "moldau.restore.from";
     /// Only brokers that can restore know this setting.
     private static final String BACKUP_TO = "moldau.backup.to";
-    /// Begins the mark of an existing topic until its leaders have said that it is empty. Any record in a topic with
-    /// such a mark is a producer's.
+    /// The prefix of an existing topic's [#MARK] value until its leaders have confirmed that it is empty. Nothing has
+    /// been restored yet, so any record in such a topic comes from a producer.
     private static final String UNCHECKED = "unchecked:";
 
     private final Admin admin;
@@ -51,7 +51,8 @@ public final class Restore {
     private final List<Target> targets = new ArrayList<>();
     private final StateChanges stateChanges;
     private final GroupRestore groups;
-    /// All of [#stateChanges], or else the settings of the restored groups.
+    /// The settings to restore: [#stateChanges] if the cluster's state is restored, and otherwise only those of the
+    /// restored groups.
     private final StateChanges settings;
     /// The files that are left out; null until all files have been read.
     private Set<RecordFile> damaged;
@@ -145,7 +146,7 @@ public final class Restore {
                     + (configs.isEmpty() ? "" : " with the settings " + configs));
             var inherited = new TreeMap<>(each.topic.inherited());
             inherited.keySet().removeAll(configs.keySet());
-            // The command cuts a long line short.
+            // List three settings per line, because the command truncates long lines.
             for (var some : CarriedSettings.OF_RECORDS.stream().gather(Gatherers.windowFixed(3)).toList()) {
                 var line = new TreeMap<>(inherited);
                 line.keySet().retainAll(some);
@@ -218,7 +219,8 @@ public final class Restore {
         String mark = Inventory.own(admin.configs(Admin.TOPIC, wanted.name(), null), Inventory.OF_TOPIC).get(MARK);
         boolean isUnchecked = uncheckedMark(wanted).equals(mark);
         if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
-            // Even --skip-existing must not pass over it, because it is incomplete and refuses producers.
+            // Even --skip-existing must not skip a partly restored topic, because it is incomplete and refuses
+            // producers.
             throw BackupFailure.refused("topic " + wanted.name() + " is partly restored from "
                     + Printable.escape(mark.replaceFirst("^\\S+ of ", ""))
                     + ". Finish that restore with the same --backup or --until, or delete the topic");
@@ -304,7 +306,8 @@ public final class Restore {
         targets.forEach(this::unmark);
         if (stateChanges != null) state.access(stateChanges);
         var failures = new ArrayList<>(state.failures());
-        // A group that reads the original has no use for offsets in a copy beside it.
+        // Active groups are no failure if the topic gets a new name: they read the original, and need no offsets in the
+        // copy.
         if (options.newName() == null) {
             groups.active().forEach(each -> failures.add("The offsets of group " + each.group()
                     + " could not be restored: the group has active members"));
@@ -312,7 +315,8 @@ public final class Restore {
         return new Report(restored, failures);
     }
 
-    /// The topic still has its mark, so no registry can give out an id before this.
+    /// Appends a reservation of schema ids to the restored schema topic. The topic still rejects producers, so no
+    /// registry can assign an id first.
     private void reserveSchemaIds(Job job, long end) {
         atLeader(job, partition -> {
             long start = admin.offsets(List.of(job.name), Admin.EARLIEST).get(job.name);
@@ -364,7 +368,8 @@ public final class Restore {
                 List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
     }
 
-    /// With other defaults, this cluster would refuse, delete or compact records that the old one kept.
+    /// Sets the old brokers' defaults on the topic where this cluster's differ. Otherwise this cluster could refuse,
+    /// delete or compact records that the old one kept.
     private void keepInherited(Target target) {
         var kept = new TreeMap<String, String>();
         Map<String, String> defaults = Inventory.inherited(configsOf(target.wanted.name()));

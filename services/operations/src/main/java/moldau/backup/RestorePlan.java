@@ -32,7 +32,7 @@ public record RestorePlan(
         String source, List<Topic> topics, ClusterState state, long untilMs, boolean isWhole, List<Gap> gaps,
         Map<TopicPartition, Long> earlierEnds, Manifest.Summary base) {
 
-    /// Stands for the topics that a backup was not asked for. No topic has this name.
+    /// The topic name in a [Gap] that concerns what a backup has left out. No real topic has this name.
     private static final String OTHER_TOPICS = "";
 
     /// @param topic null for all topics
@@ -82,12 +82,13 @@ public record RestorePlan(
         return new RestorePlan(source, topics, base.state(), untilMs, true, all, ends, summary);
     }
 
-    /// The last backup before a point in time gives the state, with group offsets that skip nothing. The first backup
-    /// after it adds the records in between. That one alone would not do: the accident may have deleted records.
+    /// Plans a restore to a point in time. The last backup before it supplies the cluster state, with group offsets
+    /// that skip no record. The first backup after it adds the records in between. The later one alone is not enough,
+    /// because records may have been deleted before it ran.
     public static RestorePlan until(BackupStore store, long untilMs, Pattern wanted) {
         var choice = new BackupChoice(store, wanted);
         List<String> ids = choice.ids();
-        // The ids tell the times, so a damaged manifest matters only if its backup is needed.
+        // Choose by the times in the ids, so that a damaged manifest matters only if its backup is needed.
         String last = BackupStore.idAt(Math.min(untilMs, BackupStore.ID_MS_MAX));
         int earlier = (int) ids.stream().filter(each -> each.compareTo(last) <= 0).count();
         // A backup that began before that time may have read its offsets after it.
@@ -133,7 +134,8 @@ public record RestorePlan(
                 List.copyOf(topics.values()), untilMs, gaps);
     }
 
-    /// A backup of some topics has the groups' offsets in all topics, but the ids only of its own.
+    /// Returns the topics that only the later backup has, but in which the earlier one has group offsets. A partial
+    /// backup stores offsets for all topics but ids only for its own, so these offsets cannot be matched.
     private static Set<String> withUnmatchedOffsets(Manifest before, Manifest after) {
         var names = new TreeSet<String>();
         before.state().groups().forEach(group -> group.offsets().forEach(each -> names.add(each.topic())));
@@ -186,7 +188,7 @@ public record RestorePlan(
         return new Partition(before.start(), after.end(), after.lastEpoch(), after.fullBytes(), after.fullMs(), files);
     }
 
-    /// Only these topics, and the offsets that groups have in them.
+    /// Returns a plan for only the matching topics, and the groups' offsets in them.
     public RestorePlan only(Pattern names) {
         List<Topic> chosen = topics.stream().filter(each -> names.matcher(each.name()).matches()).toList();
         if (chosen.isEmpty()) throw BackupFailure.notFound("backup " + source + " has no topic that matches " + names);
@@ -195,10 +197,10 @@ public record RestorePlan(
                 earlierEnds, base);
     }
 
-    /// Two clusters may have written to one location. Nobody has then said which of them a plan is meant to restore,
-    /// unless it was made from the id of a backup.
+    /// Warns or fails if the location has backups of several clusters, and the chosen one is not of the target cluster.
+    /// A plan that was made from an explicit backup id needs no such check.
     ///
-    /// @param clusterId of the cluster that is restored into
+    /// @param clusterId the id of the cluster that is restored into
     public void checkCluster(BackupStore store, String clusterId, Consumer<String> notes) {
         if (base.clusterId().equals(clusterId)) return;
         var others = new TreeMap<String, String>();
@@ -206,12 +208,13 @@ public record RestorePlan(
             try {
                 store.summaryIfKept(id).ifPresent(it -> others.put(it.clusterId(), id));
             } catch (BackupFailure _) {
-                // A damaged backup is no choice, and must not stop the restore of another.
+                // Skip a damaged backup, so that it does not prevent the restore of another.
             }
         }
         others.remove(base.clusterId());
         String origin = "backup " + base.id() + " is of cluster " + Printable.escape(base.clusterId());
-        // An earlier point in time may rightly lie in the cluster that this one was restored from.
+        // A restore to a point in time is allowed, because it may need a backup of the cluster that this one was
+        // restored from.
         if (others.containsKey(clusterId) && untilMs == Long.MAX_VALUE) {
             throw BackupFailure.refused(origin + ", and the newest of this cluster is " + others.get(clusterId)
                     + ". Choose one with --backup");

@@ -18,7 +18,7 @@ import moldau.backup.ClusterState.User;
 /// @param keptUsers the users who exist and keep their password, because brokers or the operator may be using it
 record StateChanges(
         List<Settings> settings, List<User> users, List<Quota> quotas, List<Acl> acls, List<String> keptUsers) {
-    /// The names of the protocol's numbers.
+    /// The names of ACL resource types and operations, indexed by their protocol codes.
     private static final List<String> RESOURCES = List.of(
             "unknown", "any", "topic", "group", "cluster", "transactional id", "delegation token", "user");
     private static final List<String> OPERATIONS = List.of("Unknown", "Any", "All", "Read", "Write", "Create", "Delete",

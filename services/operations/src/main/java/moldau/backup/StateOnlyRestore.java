@@ -80,7 +80,8 @@ public final class StateOnlyRestore {
         return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(raised, ends));
     }
 
-    /// Records have timestamps to cut them by. Offsets and ACLs of a later backup would simply be the wrong ones.
+    /// Fails if the backup began after the point in time. Unlike records, offsets and ACLs cannot be filtered by
+    /// timestamp.
     private static void checkTime(RestorePlan plan) {
         if (plan.base().startedMs() <= plan.untilMs()) return;
         throw BackupFailure.notFound("no backup began before that time. The first is " + plan.base().id());

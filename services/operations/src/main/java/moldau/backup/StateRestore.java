@@ -70,7 +70,8 @@ final class StateRestore {
         for (Refused each : admin.groups().shares().alterStates(group, rows).values()) if (each != null) throw each;
         rows.values().removeIf(each -> each.state().length == 0);
         if (rows.isEmpty()) return;
-        // A coordinator of an older release takes the start offsets, and passes over the rest without a word.
+        // Read the state back: a coordinator of an older release stores the start offsets, and silently ignores the
+        // delivery state.
         admin.groups().shares().states(group).forEach((at, now) -> {
             if (!rows.containsKey(at) || now.state() != null) return;
             failures.add("Group " + group + " will get finished records of " + at + " again, because a broker runs an"
@@ -85,12 +86,12 @@ final class StateRestore {
                 "partition " + partition, error == Errors.UNKNOWN_MEMBER_ID ? "the group has active members" : null));
     }
 
-    /// The defaults of brokers come before the records, because they may say how long records are kept.
+    /// Restores settings. This precedes the records, because the brokers' defaults may determine their retention.
     void settings(StateChanges state) {
         for (StateKind each : StateKind.values()) if (each.compareTo(StateKind.TOPICS) < 0) writer(each, state).run();
     }
 
-    /// Writes the kinds that come after the records.
+    /// Restores users, quotas and ACLs, which follows the records.
     void access(StateChanges state) {
         for (StateKind each : StateKind.values()) if (each.compareTo(StateKind.TOPICS) > 0) writer(each, state).run();
     }

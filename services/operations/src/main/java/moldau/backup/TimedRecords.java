@@ -38,7 +38,8 @@ final class TimedRecords {
         isCut = restoredEnd < backupEnd;
     }
 
-    /// How many offsets have lost their records, perhaps to newer ones that are not restored.
+    /// Returns how many offsets have no record, perhaps because compaction replaced it with a newer one that is not
+    /// restored.
     private long compacted() {
         return isCut ? Math.max(0, end - from - records) : 0;
     }

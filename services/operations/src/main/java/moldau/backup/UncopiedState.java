@@ -56,7 +56,8 @@ public final class UncopiedState {
         });
     }
 
-    /// No copy depends on these lists, so one that cannot be read is reported and stops nothing.
+    /// Describes the items of one kind. The list is only informational, so a failure to read it is reported in the line
+    /// and not thrown.
     private static Optional<String> line(StateKind kind, Supplier<Collection<String>> list) {
         try {
             Collection<String> items = list.get();
@@ -83,7 +84,8 @@ public final class UncopiedState {
             case PASSWORDS ->
                     names(defaults(), it -> it.configSource() == Inventory.OF_ALL_BROKERS && it.isSensitive()).toList();
             case CLIENT_METRICS -> admin.configured(Admin.CLIENT_METRICS);
-            // Brokers list only some tokens to a user, and send their secrets along.
+            // Only check whether tokens are enabled. Listing them would return just some, and would transfer their
+            // secrets.
             case DELEGATION_TOKENS -> brokers().values().stream().flatMap(List::stream)
                     .anyMatch(it -> it.name().equals(TOKEN_KEY) && it.configSource() != BUILT_IN)
                     ? List.of("all that were issued") : List.of();

@@ -15,13 +15,15 @@ public final class Workers {
 
     private Workers() {}
 
-    /// As below, for work with a cluster. In a stepped world, only the caller's thread may use the client.
+    /// Like the other `map`, for work that uses a Kafka client. In the simulator it runs sequentially, because only the
+    /// caller's thread may use the client there.
     static <A, B> List<B> map(Admin admin, List<A> all, int threads, Function<A, B> work) {
         if (admin.links().lentWorld() instanceof SteppedWorld) return all.stream().map(work).toList();
         return map(all, threads, work);
     }
 
-    /// Returns when no thread works any more. After the first failure nothing new begins, and that failure is thrown.
+    /// Applies `work` to all items in parallel, and waits for every thread. After the first failure no new item starts,
+    /// and that failure is thrown.
     public static <A, B> List<B> map(List<A> all, int threads, Function<A, B> work) {
         var results = new AtomicReferenceArray<B>(all.size());
         var next = new AtomicInteger();

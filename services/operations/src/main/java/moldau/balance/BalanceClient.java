@@ -32,7 +32,8 @@ import moldau.wire.message.Response;
 import moldau.wire.message.UnregisterBrokerRequest;
 import moldau.wire.message.UnregisterBrokerResponse;
 
-/// Surveys a cluster and delivers orders to it, without blocking. One call must end before the next begins.
+/// The balancer's non-blocking admin client. It reads the cluster's layout (a survey) and sends the requests for
+/// [MoveOrders]. One call must complete before the next begins.
 public final class BalanceClient {
     private static final int TIMEOUT_MS = 10_000;
     private static final byte PREFERRED = 0;
@@ -71,7 +72,8 @@ public final class BalanceClient {
     /// carried out in part.
     public CompletableFuture<Refusals> deliver(MoveOrders orders) {
         var refusals = new Refusals(new TreeMap<>(), new ArrayList<>());
-        // A controller of an earlier release may refuse the history. That stops no move, and it is offered again.
+        // A controller of an earlier release may reject the history setting. That stops no move, and the write is
+        // retried later.
         CompletableFuture<?> done = alter(orders.history())
                 .thenCompose(_ -> alter(orders.tidy()))
                 .thenCompose(refused -> {
@@ -87,7 +89,8 @@ public final class BalanceClient {
         return done.thenApply(_ -> refusals);
     }
 
-    /// Returns the refusals by the name of the topic or the broker. The name of all brokers is empty.
+    /// Changes settings, and returns the errors by topic name or broker id. The cluster-wide default has the empty
+    /// name.
     private CompletableFuture<Map<String, Refused>> alter(List<IncrementalAlterConfigsRequest.Resource> resources) {
         if (resources.isEmpty()) return CompletableFuture.completedFuture(Map.of());
         return ask(IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)).thenApply(answer -> {
@@ -182,7 +185,8 @@ public final class BalanceClient {
                 .thenAccept(refusals.moves::putAll);
     }
 
-    /// A refusal does not stop the move, and the next survey shows the order of its replicas.
+    /// Changes the replica order of running reassignments. An error does not stop a move, and the next survey shows the
+    /// actual order.
     private CompletableFuture<?> reorder(List<PlannedMove> moves) {
         var targets = new TreeMap<TopicPartition, List<Integer>>();
         for (PlannedMove each : moves) targets.put(each.partition(), each.to());
@@ -227,7 +231,7 @@ public final class BalanceClient {
         });
     }
 
-    /// The next survey shows who leads, so the answer does not matter.
+    /// Requests preferred leader elections. The response is ignored, because the next survey shows the leaders.
     private CompletableFuture<Response> elect(List<TopicPartition> partitions) {
         if (partitions.isEmpty()) return CompletableFuture.completedFuture(null);
         var topics = new ArrayList<ElectLeadersRequest.TopicPartitions>();
@@ -256,7 +260,7 @@ public final class BalanceClient {
         return cause(failure) instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION;
     }
 
-    /// What a future has failed with, without the wrapping of its stages.
+    /// Unwraps the cause of a future's failure from its `CompletionException`.
     public static RuntimeException cause(Throwable failure) {
         Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
                 : failure;

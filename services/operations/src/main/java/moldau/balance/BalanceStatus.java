@@ -33,10 +33,10 @@ public record BalanceStatus(
         BALANCED,
         /// Moves would help, but the mode is `advise`.
         ADVISING,
-        /// The time to act has not come yet.
+        /// The balancer waits for a delay to pass, or for the brokers to be stable.
         WAITING,
         MOVING,
-        /// Too many brokers are away.
+        /// No move starts, because too many brokers are down.
         HOLDING,
         /// Something needs to move and cannot.
         STALLED;

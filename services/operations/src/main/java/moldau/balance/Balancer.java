@@ -23,22 +23,24 @@ import moldau.balance.plan.PlannedMove;
 import moldau.balance.plan.Planner;
 import moldau.client.TopicPartition;
 
-/// Decides what to plan, and when, without a command. It does no I/O: each survey of the cluster yields orders.
+/// The automatic balancer, which decides what to plan and when. It does no I/O: it takes a snapshot of the cluster (a
+/// survey), and returns the requests to send.
 ///
 /// *Repairs* are planned again after every survey, and come first: a leader on a full disk, lost replicas, the spread
-/// over racks, and disks above their limit. *Evening* is planned once and then carried out, after a new broker has come
-/// or an imbalance has lasted. It waits for restarts to end and yields to operators.
+/// over racks, and disks above their limit. *Load balancing* is planned once and then carried out, after a broker has
+/// joined or an imbalance has lasted. It waits for restarts to end and yields to operators.
 ///
-/// A successor takes over the running moves from their throttles, and learns of those that have ended from the
-/// [MoveHistory].
+/// A balancer that takes over finds the running moves by their throttles, and the finished ones in the [MoveHistory].
 public final class Balancer {
-    /// Moves may be skipped and sizes change meanwhile, so an evening gets this many plans to finish.
-    private static final int EVENING_PLANS = 3;
-    /// For how many delays a partition is left alone after its move has failed.
+    /// Load balancing may take up to this many successive plans, because moves may be skipped and sizes change
+    /// meanwhile.
+    private static final int LOAD_PLANS = 3;
+    /// How long a partition is left alone after its move has failed, in multiples of `moldau.balance.delay.ms`.
     private static final int RETRY_DELAYS = 5;
     /// A broker deletes a replica's files only after `file.delete.delay.ms`, which is a minute by default.
     private static final long DELETION_MS = 90_000;
-    /// For how many delays a removed broker may run without giving up replicas, before that is reported.
+    /// How long a broker that is being removed may keep running without progress before that is reported, in multiples
+    /// of `moldau.balance.delay.ms`.
     private static final int REMOVAL_DELAYS = 5;
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long NEVER = Long.MAX_VALUE;
@@ -59,12 +61,12 @@ public final class Balancer {
     private List<Ended> ended = List.of();
     private BalanceStatus status;
 
-    /// Whether the runner's queue is an evening, and not repairs.
-    private boolean isEvening;
-    private int eveningPlansOwed;
+    /// Whether the queued moves balance load, as opposed to being repairs.
+    private boolean balancesLoad;
+    private int loadPlansOwed;
     /// The last plan to even out the cluster, if it was worth showing.
-    private BalancePlan evening = BalancePlan.NONE;
-    private long eveningPlannedMs = LONG_AGO;
+    private BalancePlan loadPlan = BalancePlan.NONE;
+    private long loadPlannedMs = LONG_AGO;
     private long unevenSinceMs = NEVER;
     private long operatorMs = LONG_AGO;
     private long heldMs = LONG_AGO;
@@ -76,16 +78,16 @@ public final class Balancer {
         absences.see(running, registered, nowMs);
     }
 
-    /// Forgets all that comes from surveys, because there will be none for a while.
+    /// Discards the state derived from surveys of the cluster. Called when this broker stops surveying for a while.
     public void rest() {
         if (status == null) return;
         partitions = new PartitionHistory();
         operatorMoves = new OperatorMoves();
         runner = new MoveRunner(false);
         status = null;
-        isEvening = false;
-        evening = BalancePlan.NONE;
-        eveningPlannedMs = LONG_AGO;
+        balancesLoad = false;
+        loadPlan = BalancePlan.NONE;
+        loadPlannedMs = LONG_AGO;
         unevenSinceMs = NEVER;
     }
 
@@ -126,8 +128,8 @@ public final class Balancer {
         MoveOrders orders = runner.step(layout, policy, partitions::traffic, nowMs);
         assert orders.start().isEmpty() || acts && !isHolding : "may not start " + orders.start();
         assert orders.start().stream().allMatch(each -> each.to().size() == each.from().size()
-                && each.reason().isEvening() == isEvening) : "not in this phase: " + orders.start();
-        assert eveningPlansOwed >= 0 && eveningPlansOwed <= EVENING_PLANS : eveningPlansOwed;
+                && each.reason().balancesLoad() == balancesLoad) : "not in this phase: " + orders.start();
+        assert loadPlansOwed >= 0 && loadPlansOwed <= LOAD_PLANS : loadPlansOwed;
         learn(isInCharge, nowMs, wallMs);
         if (isInCharge) history.save(isBusy(), orders);
         if (!isHolding) BrokerRemovals.tidy(layout, policy, absences.awaySince(nowMs - policy.delayMs()), orders);
@@ -137,17 +139,18 @@ public final class Balancer {
 
     /// Notices new brokers, the moves of a predecessor, and operators at work.
     private void observe(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs, long wallMs) {
-        boolean isResumed = runner.adopt(layout).stream().anyMatch(each -> each.reason().isEvening());
+        boolean isResumed = runner.adopt(layout).stream().anyMatch(each -> each.reason().balancesLoad());
         Set<TopicPartition> own = runner.runningPartitions();
         boolean isChanged = partitions.see(layout, nowMs, own::contains);
         boolean isReassigning = layout.partitions().stream()
                 .anyMatch(each -> each.reassigning() != null && !own.contains(each.name()));
-        if (isChanged) eveningPlannedMs = LONG_AGO;
-        // From another broker, a short move of the balancer cannot be told from an operator's.
+        if (isChanged) loadPlannedMs = LONG_AGO;
+        // A broker that is not in charge cannot distinguish a short move of the balancer from an operator's, so it
+        // tracks none.
         if (!isInCharge) operatorMoves = new OperatorMoves();
         else operatorMoves.see(layout, policy, own, wallMs).forEach(it -> history.add(it, policy.mode() == Mode.ACT));
         if (isChanged && isInCharge || isReassigning) yieldToOperator(nowMs);
-        else if (welcome(layout, policy, nowMs) || isResumed) eveningPlansOwed = EVENING_PLANS;
+        else if (welcome(layout, policy, nowMs) || isResumed) loadPlansOwed = LOAD_PLANS;
         removedIdleMs.keySet().retainAll(policy.removed());
         for (int id : policy.removed()) {
             boolean isIdle = layout.brokers().get(id) instanceof ClusterLayout.Broker it && !it.isAway()
@@ -159,8 +162,9 @@ public final class Balancer {
         freed.removeIf(each -> nowMs - each.atMs > DELETION_MS);
     }
 
-    /// Returns whether a new broker has come that should get its share now. A broker that an operator has emptied by
-    /// hand looks new after its restart, and any evening would fill it again.
+    /// Returns whether a new broker has joined that should get replicas now. That is not so soon after a manual
+    /// reassignment: a broker that an operator has emptied looks new after its restart, and load balancing would fill
+    /// it again.
     private boolean welcome(ClusterLayout layout, BalancePolicy policy, long nowMs) {
         List<Integer> newcomers = absences.takeArrived(nowMs - policy.imbalanceMs()).stream()
                 .filter(each -> isNewcomer(each, layout)).toList();
@@ -170,12 +174,13 @@ public final class Balancer {
 
     private void yieldToOperator(long nowMs) {
         operatorMs = nowMs;
-        if (isEvening) runner.queue(List.of());
-        isEvening = false;
-        eveningPlansOwed = 0;
+        if (balancesLoad) runner.queue(List.of());
+        balancesLoad = false;
+        loadPlansOwed = 0;
     }
 
-    /// A broker that only restarts comes back with its replicas. A newcomer has less than half of the mean.
+    /// Whether a broker counts as new, which means that it has less than half the mean number of replicas. A restarted
+    /// broker still has its replicas.
     private static boolean isNewcomer(int broker, ClusterLayout layout) {
         long running = layout.brokers().values().stream().filter(each -> !each.isAway()).count();
         long replicas = layout.partitions().stream().mapToLong(each -> each.replicas().size()).sum();
@@ -202,15 +207,15 @@ public final class Balancer {
                 case SKIPPED -> null;
             };
             if (outcome != null && isInCharge) history.add(new PastMove(wallMs, move, false, outcome), true);
-            eveningPlannedMs = LONG_AGO;
+            loadPlannedMs = LONG_AGO;
         }
         if (!isInCharge) ended = List.of();
     }
 
-    /// Repairs displace an evening, which is planned again after them.
+    /// Replaces the queued moves with repairs. Interrupted load balancing is planned again afterwards.
     private void queueRepairs(List<PlannedMove> moves) {
-        if (isEvening && !runner.waiting().isEmpty()) eveningPlansOwed = Math.max(1, eveningPlansOwed);
-        isEvening = false;
+        if (balancesLoad && !runner.waiting().isEmpty()) loadPlansOwed = Math.max(1, loadPlansOwed);
+        balancesLoad = false;
         runner.queue(moves);
     }
 
@@ -233,7 +238,7 @@ public final class Balancer {
             this.nowMs = nowMs;
             this.missed = missed;
             this.acts = acts;
-            // After a network fault, brokers come back one by one. The last ones are not lost.
+            // After a network fault, brokers return one by one. For one more delay, none of them counts as lost.
             this.lost = nowMs - heldMs < policy.delayMs() ? Set.of()
                     : absences.awaySince(nowMs - policy.lostBrokerMs());
             this.isCalm = nowMs - absences.changedMs() >= policy.delayMs() && lost.containsAll(missed)
@@ -259,41 +264,42 @@ public final class Balancer {
         }
 
         void plan() {
-            // A copy that has failed is no reason to leave the leader on a full disk.
+            // Move leadership off a full disk even if a copy of that partition has recently failed.
             List<TopicPartition> failedToHandOver = failed.keySet().stream()
                     .filter(each -> failed.get(each).reason == MoveReason.FULL_LEADER).toList();
             Planner planner = plannerWithout(failedToHandOver).handOver().without(failed.keySet())
                     .restore(lost, absences.diskFailedSince(nowMs - policy.lostBrokerMs()));
-            if (isCalm && (isOperatorAway() || eveningPlansOwed > 0)) planner.spreadOverRacks();
+            if (isCalm && (isOperatorAway() || loadPlansOwed > 0)) planner.spreadOverRacks();
             repairs = planner.relieveDisks().plan();
-            if (!acts || !isCalm || !isEvening || !repairs.moves().isEmpty()) {
+            if (!acts || !isCalm || !balancesLoad || !repairs.moves().isEmpty()) {
                 queueRepairs(acts ? repairs.moves() : List.of());
             }
-            if (!repairs.moves().isEmpty() || !isCalm) evening = BalancePlan.NONE;
-            else if (runner.isIdle() || !acts) planEvening();
+            if (!repairs.moves().isEmpty() || !isCalm) loadPlan = BalancePlan.NONE;
+            else if (runner.isIdle() || !acts) planLoadBalancing();
         }
 
-        private void planEvening() {
+        private void planLoadBalancing() {
             boolean isLasting = unevenSinceMs <= nowMs - policy.imbalanceMs() && isOperatorAway();
-            boolean isDue = acts && (eveningPlansOwed > 0 || isLasting);
-            if (!isDue && nowMs - eveningPlannedMs < policy.delayMs()) return;
+            boolean isDue = acts && (loadPlansOwed > 0 || isLasting);
+            if (!isDue && nowMs - loadPlannedMs < policy.delayMs()) return;
             BalancePlan plan = evenWithoutReturns();
             boolean isWorthIt = plan.isSignificant()
-                    || eveningPlansOwed > 0 && !plan.moves().isEmpty() && (acts || !runner.isIdle());
-            evening = isWorthIt ? plan : BalancePlan.NONE;
-            eveningPlannedMs = nowMs;
+                    || loadPlansOwed > 0 && !plan.moves().isEmpty() && (acts || !runner.isIdle());
+            loadPlan = isWorthIt ? plan : BalancePlan.NONE;
+            loadPlannedMs = nowMs;
             unevenSinceMs = isWorthIt ? Math.min(unevenSinceMs, nowMs) : NEVER;
-            if (!isWorthIt) eveningPlansOwed = 0;
+            if (!isWorthIt) loadPlansOwed = 0;
             if (!isDue || !isWorthIt) return;
-            eveningPlansOwed = (eveningPlansOwed > 0 ? eveningPlansOwed : EVENING_PLANS) - 1;
+            loadPlansOwed = (loadPlansOwed > 0 ? loadPlansOwed : LOAD_PLANS) - 1;
             unevenSinceMs = NEVER;
-            evening = BalancePlan.NONE;
+            loadPlan = BalancePlan.NONE;
             assert acts && isCalm && runner.isIdle() && repairs.moves().isEmpty() : "an evening must come last";
-            isEvening = true;
+            balancesLoad = true;
             runner.queue(plan.moves());
         }
 
-        /// Sizes and traffic waver, so a later plan may want a replica back where it was. Such partitions stay put.
+        /// Plans load balancing without moving a replica back to a broker that it has recently left, which fluctuating
+        /// sizes and traffic could cause.
         private BalancePlan evenWithoutReturns() {
             BalancePlan plan = planner().even().plan();
             boolean returns = plan.moves().stream().anyMatch(
@@ -304,7 +310,7 @@ public final class Balancer {
         BalanceStatus status(boolean isHolding) {
             boolean isProposing = policy.mode() != Mode.OFF && !isHolding && (!acts || runner.isIdle());
             List<PlannedMove> next = !isProposing ? runner.waiting()
-                    : repairs.moves().isEmpty() ? evening.moves() : repairs.moves();
+                    : repairs.moves().isEmpty() ? loadPlan.moves() : repairs.moves();
             long rate = MoveThrottles.rate(layout) > 0 ? MoveThrottles.rate(layout) : policy.bytesPerSecond();
             Work work = Work.of(runner.running(), next, layout, rate);
             List<String> problems = policy.mode() == Mode.OFF || isHolding ? List.of() : problems();
@@ -376,7 +382,7 @@ public final class Balancer {
             }
             if (!isCalm) return "Waiting until the brokers have been stable for "
                     + BalanceStatus.span(policy.delayMs() / 1_000) + ".";
-            if (!repairs.moves().isEmpty() || eveningPlansOwed > 0) return partitions + " will move next.";
+            if (!repairs.moves().isEmpty() || loadPlansOwed > 0) return partitions + " will move next.";
             return partitions + " will move when the imbalance has lasted for "
                     + BalanceStatus.span(policy.imbalanceMs() / 1_000) + " without a reassignment by an operator.";
         }

@@ -17,7 +17,7 @@ final class BrokerAbsences {
     private final Map<Integer, Long> arrivedMs = new HashMap<>();
     private final Map<Integer, Long> strayBytes = new HashMap<>();
     private Set<Integer> removed = Set.of();
-    /// Null before the first call.
+    /// The unfenced brokers; null before the first call of `see`.
     private Set<Integer> running;
     private long changedMs;
 
@@ -32,8 +32,8 @@ final class BrokerAbsences {
         for (int each : known) if (!now.contains(each)) awaySinceMs.putIfAbsent(each, nowMs);
     }
 
-    /// A broker also arrives when it becomes able to take replicas: it has deleted stray logs, or its removal was
-    /// called off.
+    /// Updates the absences from a survey. A broker also counts as newly joined when it has deleted stray logs or its
+    /// removal was cancelled, because it can then take more replicas.
     void see(ClusterLayout layout, BalancePolicy policy, long nowMs) {
         var now = new HashSet<Integer>();
         for (Broker each : layout.brokers().values()) {
@@ -101,8 +101,8 @@ final class BrokerAbsences {
         return missed;
     }
 
-    /// Whether more than a third of the brokers, or more than one whole rack, is missed. The fault is then more likely
-    /// in the network than in the brokers, and copying their replicas would fill the remaining disks.
+    /// Whether more than a third of the brokers, or more than one whole rack, is down. The fault is then more likely in
+    /// the network than in the brokers, and copying their replicas would fill the remaining disks.
     static boolean areTooMany(Set<Integer> missed, ClusterLayout layout) {
         var racks = new HashSet<String>();
         for (int each : missed) racks.add(layout.brokers().get(each).rack());

@@ -26,7 +26,8 @@ final class BrokerRemovals {
         keepRegistered(layout, BalancePolicy.REMOVED, policy.removed(), orders);
     }
 
-    /// The settings of a broker outlive its registration, and cannot be changed without one, so the cordon goes first.
+    /// Uncordons a broker and then unregisters it. Its settings outlive its registration, but cannot be changed without
+    /// one.
     static void unregister(int broker, MoveOrders orders) {
         liftCordon(broker, orders);
         orders.unregister().add(broker);
@@ -36,7 +37,7 @@ final class BrokerRemovals {
         MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), CORDONED, null);
     }
 
-    /// Takes a broker off both lists.
+    /// Removes a broker from the lists of drained and removed brokers.
     static void unlist(int broker, BalancePolicy policy, MoveOrders orders) {
         unlist(broker, BalancePolicy.DRAINED, policy.drained(), orders);
         unlist(broker, BalancePolicy.REMOVED, policy.removed(), orders);

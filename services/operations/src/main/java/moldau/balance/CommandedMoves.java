@@ -27,7 +27,7 @@ import moldau.wire.message.IncrementalAlterConfigsResponse;
 /// Plans and moves for an operator, from a command or from the console, with the operator's own permissions. The
 /// methods block. If the process ends, the running moves finish, and the balancer removes their throttles.
 public final class CommandedMoves {
-    /// Below this size, a cluster's traffic is not worth waiting for.
+    /// In a cluster with less data than this, planning does not wait to measure traffic.
     private static final long MEASURED_BYTES_LEAST = 256 << 20;
     private static final long MEASURING_MS = 2_000;
     /// For how long a cluster may be unreachable, or without a controller, while moves are running.
@@ -111,7 +111,7 @@ public final class CommandedMoves {
         return Planner.forCommand(layout, policy, history::traffic);
     }
 
-    /// What a plan would take.
+    /// Estimates the bytes to copy and the duration of a plan.
     public BalanceStatus.Work estimate(BalancePlan plan) {
         return BalanceStatus.Work.of(List.of(), plan.moves(), layout, policy.bytesPerSecond());
     }
@@ -133,7 +133,7 @@ public final class CommandedMoves {
     /// Waits a little, surveys the cluster, and starts the moves whose turn has come.
     public void advance() {
         long deadlineMs = links.nowMs() + PATIENCE_MS;
-        // Small moves end within moments. While nothing ends, the surveys become rarer.
+        // Poll often at first, because small moves finish quickly, and back off while none finishes.
         pause(Math.max(2 * surveyMs, Math.clamp((links.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL)));
         while (true) {
             try {
@@ -269,7 +269,7 @@ public final class CommandedMoves {
         if (!refusals.isEmpty()) throw refusals.getFirst();
     }
 
-    /// Returns what restores the cordon that the broker had.
+    /// Cordons all of a broker's log directories, and returns a callback that restores the previous setting.
     private Runnable cordon(int broker) {
         try {
             String before = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(BrokerRemovals.CORDONED))
@@ -283,8 +283,8 @@ public final class CommandedMoves {
         }
     }
 
-    /// Apache Kafka's brokers change only their own settings. Moldau's also pass on those of a broker that has stopped,
-    /// which would otherwise come back with its cordon.
+    /// Sets a broker's `cordoned.log.dirs`. The request goes to that broker, as Apache Kafka requires. If it is down,
+    /// another Moldau broker forwards the change, so that it does not restart with a stale cordon.
     ///
     /// @param directories null to remove the setting
     private void setCordon(int broker, String directories) {
@@ -317,7 +317,8 @@ public final class CommandedMoves {
         if (isListed ? changed.add(broker) : changed.remove(broker)) setForAll(key, BrokerRemovals.text(changed));
     }
 
-    /// A cluster of Apache Kafka's brokers has no balancer that would read the setting.
+    /// Changes a cluster-wide setting of the balancer. Does nothing if all brokers run Apache Kafka, which would not
+    /// read it.
     private void setForAll(String key, String value) {
         if (layout.brokerSettings().isEmpty()) return;
         try {

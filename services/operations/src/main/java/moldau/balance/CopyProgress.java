@@ -35,7 +35,7 @@ final class CopyProgress {
             if (before == null || left < before.bytesLeft) {
                 best.put(each, new Best(left, nowMs, nowMs));
             } else if (nowMs - before.countedMs >= TOO_SLOW_MS) {
-                // Progress counts from here: a backlog that has grown must first shrink again.
+                // Measure further progress against the current backlog, which may have grown.
                 best.put(each, new Best(left, before.sinceMs, nowMs));
                 isTooSlow = true;
             }

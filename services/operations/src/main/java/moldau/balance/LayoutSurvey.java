@@ -45,7 +45,7 @@ final class LayoutSurvey {
     private static final String TIERED = "remote.storage.enable";
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String HAS_REMOTE_STORAGE = "remote.log.storage.system.enable";
-    /// The settings whose guarantees only Moldau's brokers keep, each with the value that asks for nothing.
+    /// The topic settings whose guarantees only Moldau's brokers enforce, each with the value that turns it off.
     private static final Map<String, String> GUARANTEES = Map.of("moldau.schema.required", "",
             "moldau.durability", "replicated", "moldau.remote.compact", "false", TopicMirror.NAME, "");
     /// Describing settings occupies a broker's event loop, so a request names only this many topics or groups.
@@ -126,7 +126,8 @@ final class LayoutSurvey {
         });
     }
 
-    /// A broker that does not answer is silent, which does not end the survey.
+    /// Reads a broker's settings and log directories. A broker that does not respond is marked `SILENT`, and the survey
+    /// continues.
     private CompletableFuture<Void> describeBroker(MetadataResponse.Broker broker) {
         var at = new Endpoint(broker.host(), broker.port());
         var keys = new ArrayList<>(BalancePolicy.KEYS);
@@ -242,9 +243,10 @@ final class LayoutSurvey {
                 asksFor(GUARANTEES, resource) || isGuardedQueue.test(resource.resourceName()));
     }
 
-    /// Apache Kafka hides the value of a setting that is set and that it does not know.
+    /// Whether a resource turns on one of the guarantees. A hidden value counts as on, because Apache Kafka hides the
+    /// value of a setting that it does not know.
     ///
-    /// @param guarantees settings, each with the value that asks for nothing
+    /// @param guarantees settings, each with the value that turns it off
     static boolean asksFor(Map<String, String> guarantees, DescribeConfigsResponse.Resource resource) {
         return resource.configs().stream().anyMatch(each -> guarantees.get(each.name()) instanceof String nothing
                 && (each.value() == null ? each.isSensitive() : !each.value().strip().equalsIgnoreCase(nothing)));

@@ -23,7 +23,8 @@ public final class MoveHistory {
 
     /// Every change writes the whole value to the metadata log. This is room for about 300 moves.
     private static final int CHARS_MAX = 16_000;
-    /// Hundreds of leaders may change at once, and must not push out the moves that have copied something.
+    /// The most leader changes that the history stores. Hundreds may happen at once, and must not evict the moves that
+    /// copied data.
     private static final int WITHOUT_COPY_MAX = 50;
     private static final long SAVE_MS = 10_000;
     private static final long NO_RETURN_MS = 24 * 3_600_000;
@@ -53,7 +54,8 @@ public final class MoveHistory {
         newSinceMs.values().removeIf(each -> ageMs(each) > NO_RETURN_MS);
     }
 
-    /// A time from a clock that was far ahead must not count as recent for ever.
+    /// Returns an absolute difference, so that a timestamp from a clock that was far ahead does not count as recent
+    /// indefinitely.
     private long ageMs(long atMs) {
         return Math.abs(nowMs - atMs);
     }
@@ -64,7 +66,7 @@ public final class MoveHistory {
         if (stores) unsaved.add(move);
     }
 
-    /// Stores the moves that no survey has shown yet, so that an order may be lost.
+    /// Adds a write of the history to `orders` while the stored setting lacks some moves, so a lost write is repeated.
     ///
     /// @param isBusy whether more moves will end soon, so that it is worth waiting for them
     void save(boolean isBusy, MoveOrders orders) {
@@ -94,7 +96,8 @@ public final class MoveHistory {
         return kept;
     }
 
-    /// A new broker must get its share, whatever has left an earlier broker of its id.
+    /// Records that a broker is new, so that it may get partitions that were moved off an earlier broker with the same
+    /// id.
     void welcome(int broker) {
         newSinceMs.put(broker, nowMs);
     }
@@ -106,7 +109,7 @@ public final class MoveHistory {
         for (PastMove each : recent) {
             MoveReason reason = each.move().reason();
             boolean counts = !each.isOfOperator() && each.outcome() == Outcome.DONE
-                    && (reason == MoveReason.DISK || reason.isEvening());
+                    && (reason == MoveReason.DISK || reason.balancesLoad());
             for (int broker : counts ? each.move().givers() : List.<Integer>of()) {
                 if (each.atMs() <= newSinceMs.getOrDefault(broker, -1L)) continue;
                 left.computeIfAbsent(each.move().partition(), _ -> new HashSet<>()).add(broker);
@@ -120,7 +123,8 @@ public final class MoveHistory {
         return hasWithin(ms, each -> each.isOfOperator() || each.outcome() == Outcome.CANCELLED);
     }
 
-    /// As above, but without the moves that the planner has chosen for a command, such as those of a removal.
+    /// Like [#hasOperatorActedWithin], but ignores the moves that the planner has chosen for a command, such as those
+    /// of a broker's removal.
     boolean hasOperatorPlacedWithin(long ms) {
         return hasWithin(ms, each -> each.isOfOperator() ? each.move().reason() == MoveReason.BY_HAND
                 : each.outcome() == Outcome.CANCELLED);

@@ -21,8 +21,9 @@ import moldau.balance.plan.Planner;
 import moldau.base.Saturating;
 import moldau.client.TopicPartition;
 
-/// Carries out moves, a few for each broker at a time and under a throttle. It does no I/O: each survey of the cluster
-/// yields orders. Any order may be lost, because the next survey shows what is still to do.
+/// Carries out moves, a few per broker at a time and under a throttle. It does no I/O: it takes a snapshot of the
+/// cluster (a survey), and returns the requests to send. Any request may be lost, because the next survey shows what is
+/// still to do.
 public final class MoveRunner {
     /// How long the surveyed broker may take to learn of a change that the controller has made.
     static final long GRACE_MS = 10_000;
@@ -52,7 +53,8 @@ public final class MoveRunner {
 
     private static final class Started {
         PlannedMove move;
-        /// The move with another preferred leader, from the order to change it until a survey shows it.
+        /// The same move with the preferred leader that was requested for it. It replaces `move` once a survey shows
+        /// the new order.
         PlannedMove reordered;
         boolean wasSeenRunning;
         long idleSinceMs = NEVER;
@@ -69,7 +71,7 @@ public final class MoveRunner {
     private final MoveThrottles throttles;
     private final CopyProgress progress = new CopyProgress();
     private final Map<TopicPartition, Started> started = new TreeMap<>();
-    /// Since when the marked partitions of other processes have not been moving.
+    /// For each partition that another process has throttled, since when it has had no reassignment.
     private final Map<TopicPartition, Long> idleMarks = new HashMap<>();
     /// The moves that commands have started. A command may have been interrupted, so the balancer watches them too.
     private final Map<TopicPartition, Started> ofCommands = new HashMap<>();
@@ -133,7 +135,7 @@ public final class MoveRunner {
         return adopted;
     }
 
-    /// The running move for which another process has set a mark, or null.
+    /// Returns the running reassignment that another process has throttled and marked as its own, or null.
     private PlannedMove ofOthers(ClusterLayout layout, TopicPartition name, Mark mark) {
         Partition it = layout.partition(name);
         if (started.containsKey(name) || it == null || it.reassigning() == null || !MoveThrottles.covers(layout, it)) {
@@ -177,7 +179,7 @@ public final class MoveRunner {
         }
         over.addAll(abandoned(layout, marks.keySet(), nowMs));
         start(layout, policy, traffic, orders);
-        // The mark of an earlier move must not outlive the new one's.
+        // Remove the throttle entries of a partition's earlier move before those of its new move are added.
         for (PlannedMove each : orders.start()) over.add(each.partition());
         over.retainAll(marks.keySet());
         throttles.release(layout, over,
@@ -221,8 +223,8 @@ public final class MoveRunner {
         return End.FAILED;
     }
 
-    /// A leader whose disk is full refuses all writes, so it must not lead until the copy has ended. Only the first
-    /// replica can be elected, and naming the same replicas in another order does not interrupt a reassignment.
+    /// Moves leadership off a full disk during a reassignment, because such a leader rejects all writes. Only the first
+    /// replica can be elected, so the target replicas are reordered, which does not interrupt the copy.
     private static void handOver(Started it, Partition now, ClusterLayout layout, MoveOrders orders) {
         List<Integer> successors = layout.successors(now, it.move.to());
         if (successors.isEmpty()) return;
@@ -307,8 +309,8 @@ public final class MoveRunner {
         waiting = left;
     }
 
-    /// What holds for every move that starts, whichever goal has planned it. Only an operator may choose fewer
-    /// replicas, or a broker that cannot serve the topic.
+    /// Checks the invariants of every move that starts. Only an operator may choose fewer replicas, or a broker that
+    /// cannot serve the topic.
     private static boolean isSafe(PlannedMove move, ClusterLayout layout) {
         Partition now = layout.partition(move.partition());
         ClusterLayout.Topic topic = layout.topic(move.partition().topic());
@@ -337,7 +339,9 @@ public final class MoveRunner {
         return brokers;
     }
 
-    /// @param marks those that stay after this step
+    /// Sets, raises or removes the throttle's rate.
+    ///
+    /// @param marks the partitions that remain throttled after this step
     private void setRate(ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic,
             Map<TopicPartition, Mark> marks, long nowMs, MoveOrders orders) {
         List<PlannedMove> copying = running().stream().filter(each -> each.copies() > 0).toList();
@@ -353,7 +357,7 @@ public final class MoveRunner {
             long forCopies = Saturating.times(policy.bytesPerSecond(), boost);
             throttles.limit(layout, Saturating.plus(forCopies, written(copying, layout, traffic)), orders);
         } else if (isTooSlow && !isCommand && rate > 0 && rate / BOOST_MAX < policy.bytesPerSecond()) {
-            // The command that has set this rate may have ended.
+            // Double the rate of a command's slow move, because that command may have exited and cannot raise it.
             throttles.limit(layout, 2 * rate, orders);
         } else if (!moving.isEmpty() && !layout.clusterSettings().containsKey(ThrottleSettings.LEADER_RATE)) {
             // An undeleted topic brings back its moves and their marks, but the rate was removed meanwhile.

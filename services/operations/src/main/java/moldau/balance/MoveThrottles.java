@@ -33,7 +33,8 @@ import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 /// - The rates are set for all brokers, together with [#OWN_RATE]. A rate that an operator has set for one broker
 ///   takes precedence.
 public final class MoveThrottles {
-    /// Has the value of the rates that were set for moves, and exists only while they do.
+    /// The setting that repeats the throttle rate that Moldau has set, to tell it from an operator's. It is removed
+    /// together with the rates.
     public static final String OWN_RATE = "moldau.balance.throttle";
 
     private static final int MARK_OF_BALANCER = 2_000_000_000;
@@ -171,7 +172,8 @@ public final class MoveThrottles {
         if (!layout.clusterSettings().containsKey(OWN_RATE)) return null;
         String shown = layout.clusterSettings().get(OWN_RATE);
         if (shown != null || lastRate != null) return shown == null ? lastRate : shown;
-        // Another process has set the hidden value. It is never set beside three rates of an operator.
+        // Another process has set OWN_RATE, whose value is hidden. It is never set if all three rates are an
+        // operator's, so three equal rates must be ours.
         boolean areAlike = RATES.stream().map(layout.clusterSettings()::get).distinct().count() == 1;
         return areAlike ? layout.clusterSettings().get(LEADER_RATE) : null;
     }

@@ -40,7 +40,7 @@ final class OperatorMoves {
             if (moving != null || own.contains(each.name()) || !(seen.get(each.name()) instanceof Seen before)) {
                 continue;
             }
-            // A reassignment puts the replicas that stay in front, and a cancellation leaves them there.
+            // Compare as sets, because a cancelled reassignment can leave the old replicas in another order.
             boolean isCancelled = before.reassigning != null
                     && Set.copyOf(before.replicas).equals(Set.copyOf(each.replicas()));
             if (!isCancelled && before.replicas.equals(each.replicas())) continue;
@@ -54,7 +54,8 @@ final class OperatorMoves {
         return ended;
     }
 
-    /// A command's move may begin and end between two surveys, which then never show its mark.
+    /// Guesses the reason of a move from its replicas. A command's move may begin and end between two surveys, so that
+    /// its recorded reason is never seen.
     private static MoveReason likelyReason(
             List<Integer> from, List<Integer> to, ClusterLayout layout, BalancePolicy policy) {
         if (to.containsAll(from)) return to.size() > from.size() ? MoveReason.MORE_REPLICAS : MoveReason.BY_HAND;

@@ -26,10 +26,11 @@ import moldau.wire.message.Response;
 /// Finds the topics of the share groups that have delays, backoff, a time to live or order by key. A partition's leader
 /// enforces these, and a broker of Apache Kafka does not.
 final class QueueSurvey {
-    /// The settings of such groups, each with the value that asks for nothing.
+    /// The share group settings that only Moldau enforces, each with the value that turns it off.
     private static final Map<String, String> GUARANTEES = Map.of("moldau.share.not.before.header", "",
             "moldau.share.retry.backoff.ms", "0", "moldau.share.order.by.key", "false", "moldau.share.ttl.ms", "-1");
-    /// Apache Kafka's share coordinator forgets finished records behind those that wait.
+    /// This topic must stay on Moldau's brokers too, because Apache Kafka's share coordinator forgets finished records
+    /// that follow waiting ones.
     private static final String SHARE_STATE = "__share_group_state";
 
     private final BiFunction<Endpoint, Request, CompletableFuture<Response>> ask;

@@ -7,25 +7,26 @@ import moldau.client.Refused;
 import moldau.client.net.Links;
 import moldau.wire.message.MetadataResponse;
 
-/// How many copies a cluster gives what does not say. One that began with one node takes care of the replicas of new
-/// topics by itself; `min.insync.replicas` is raised for it here, when no partition would be held up by that.
+/// A cluster's default replication settings. A cluster that began with one node raises the replication factor of new
+/// topics by itself as it grows. This class raises its `min.insync.replicas`, once that would block writes to no
+/// partition.
 ///
 /// @param grows `moldau.replication.fits.cluster`
 /// @param replicas `default.replication.factor`; -1 if it is not known
 /// @param inSync `min.insync.replicas`; -1 if it is not known
 public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
-    /// What a cluster that grows ends up with.
+    /// The replication factor and the `min.insync.replicas` that a growing cluster finally reaches.
     public static final int REPLICAS = 3;
     public static final int IN_SYNC = 2;
 
-    /// The broker that is asked may hear of the last move a little after the controller.
-    private static final long HEARSAY_MS_MAX = 5_000;
+    /// How long to wait for a broker's metadata to show the last move, which it learns later than the controller.
+    private static final long METADATA_DELAY_MS_MAX = 5_000;
     private static final String GROWS_KEY = "moldau.replication.fits.cluster";
     private static final String REPLICAS_KEY = "default.replication.factor";
     private static final String IN_SYNC_KEY = "min.insync.replicas";
     private static final ReplicationDefaults UNKNOWN = new ReplicationDefaults(false, -1, -1);
 
-    /// As the broker with the lowest id has them, which is the oldest where nodes joined one by one.
+    /// Reads the settings of the broker with the lowest id, which is the oldest if nodes joined one by one.
     public static ReplicationDefaults of(Admin admin) {
         var first = admin.links().metadata(List.of(), false).brokers().stream()
                 .mapToInt(MetadataResponse.Broker::nodeId).min();
@@ -44,7 +45,7 @@ public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
                 Integer.parseInt(values.getOrDefault(IN_SYNC_KEY, "-1")));
     }
 
-    /// Whether the cluster is one that grows and still acknowledges what only one replica has.
+    /// Whether the cluster adapts its replication to its size, and still has `min.insync.replicas=1`.
     public boolean isInSyncLow() {
         return grows && inSync == 1;
     }
@@ -54,10 +55,10 @@ public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
         return isInSyncLow() && count >= REPLICAS;
     }
 
-    /// As [#raiseInSync], right after replicas have moved.
+    /// Like [#raiseInSync], but retries for a few seconds while the metadata catches up with finished moves.
     public static boolean raiseInSyncAfterMoves(Admin admin) {
         Links links = admin.links();
-        long deadlineMs = links.nowMs() + HEARSAY_MS_MAX;
+        long deadlineMs = links.nowMs() + METADATA_DELAY_MS_MAX;
         while (!raiseInSync(admin)) {
             if (links.nowMs() >= deadlineMs || !links.pause()) return false;
         }

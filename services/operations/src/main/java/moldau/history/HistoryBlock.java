@@ -31,10 +31,11 @@ final class HistoryBlock {
     static final int BYTES = 24 * 1024;
     static final int SLOTS = 60;
     private static final int SLOT_BYTES = 320;
-    /// What the slots leave is there from the beginning, for names.
+    /// The bytes that are not allotted to slots. They are available from the first sample on, for the names of topics
+    /// and groups.
     private static final int ADVANCE_BYTES = BYTES - SLOTS * SLOT_BYTES;
     private static final int NAMES_MAX = 200;
-    /// Each slot adds so many, for what becomes busy later.
+    /// The limit on names grows by this many per slot, for topics and groups that become busy later.
     private static final int SLOT_NAMES = 2;
     private static final int NAME_BYTES_MAX = 255;
     private static final int FRAME_BYTES = Short.BYTES + Integer.BYTES;
@@ -43,7 +44,7 @@ final class HistoryBlock {
 
     private static final char UNKNOWN = 0xffff;
     private static final int DROPPED_BITS = 13;
-    /// Of a float's bits without the dropped ones: 2^-12, below which all is 0.
+    /// The smallest stored value, 2^-12, as a float's bits without the dropped ones. Smaller values become 0.
     private static final int LEAST = (127 - 12) << 10;
 
     private final long fromMs;
@@ -55,10 +56,10 @@ final class HistoryBlock {
     private int lastSlot = -1;
     private int checksum;
 
-    /// Reads as far as `found` is intact; more can be added from there.
+    /// Decodes the intact samples at the start of `found`. New samples are appended after them.
     ///
-    /// @param found [#BYTES] of anything
-    /// @param to is given each sample, with what is `wanted` of it
+    /// @param found [#BYTES] bytes, which may be garbage
+    /// @param to receives each sample, with only the `wanted` nodes, topics and groups
     HistoryBlock(long fromMs, long stepMs, byte[] found, Predicate<Measured> wanted, Consumer<HistorySample> to) {
         assert found.length == BYTES && fromMs % (stepMs * SLOTS) == 0;
         this.fromMs = fromMs;
@@ -76,7 +77,7 @@ final class HistoryBlock {
         return bytes.array();
     }
 
-    /// How many of the bytes count.
+    /// Returns how many bytes of the block are in use.
     int length() {
         return bytes.position();
     }
@@ -88,7 +89,7 @@ final class HistoryBlock {
         return (int) crc.getValue();
     }
 
-    /// Null at the end of what is intact.
+    /// Returns the next sample's body, or null at the end of the intact data.
     private ByteBuffer nextBody() {
         int at = bytes.position();
         if (bytes.remaining() <= FRAME_BYTES) return null;
@@ -132,7 +133,8 @@ final class HistoryBlock {
         last.add(new char[name.kind().measures().size()]);
     }
 
-    /// Does nothing if the block has that time or a later one, as after a clock was set back.
+    /// Appends a sample. Does nothing if the block already has one for that time or later, as after the clock was set
+    /// back.
     void add(HistorySample sample) {
         int slot = (int) ((sample.atMs() - fromMs) / stepMs);
         assert slot >= 0 && slot < SLOTS : "a sample belongs to its block";

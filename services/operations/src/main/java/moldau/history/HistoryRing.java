@@ -7,18 +7,18 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/// Blocks in a part of a file, each at the place that its time gives it, so that a new one takes the place of the
-/// oldest. One thread adds; any may read.
+/// A ring buffer of [HistoryBlock]s in a region of a file. A block's time determines its position, so a new block
+/// overwrites the oldest. One thread adds; any thread may read.
 final class HistoryRing {
     private final Path file;
     private final long offset;
     private final long stepMs;
     private final int blocks;
-    /// The block that is being filled. It is read from here, so a disk that takes nothing hides nothing of it.
+    /// The block that is being filled. Reads use this copy, so its samples are visible even if writes to the disk fail.
     private HistoryBlock open;
     private int savedBytes;
 
-    /// @param keptMs how far back it reaches at least
+    /// @param keptMs the minimum time for which samples are retained
     HistoryRing(Path file, long offset, long stepMs, long keptMs) {
         this.file = file;
         this.offset = offset;
@@ -26,7 +26,7 @@ final class HistoryRing {
         this.blocks = (int) Math.ceilDiv(keptMs, blockMs()) + 1;
     }
 
-    /// Where its part of the file ends.
+    /// Returns the file position at which this ring's region ends.
     long end() {
         return offset + (long) blocks * HistoryBlock.BYTES;
     }
@@ -39,8 +39,8 @@ final class HistoryRing {
         return offset + (long) Math.floorMod(blockFromMs / blockMs(), blocks) * HistoryBlock.BYTES;
     }
 
-    /// @throws IOException if it is not on the disk; that is tried again with each sample of its block, and with the
-    ///         first of the next
+    /// @throws IOException if the sample could not be written. The write is retried with each further sample of its
+    ///     block, and with the first of the next block.
     void add(HistorySample sample) throws IOException {
         long fromMs = sample.atMs() - sample.atMs() % blockMs();
         HistoryBlock block = open;
@@ -48,7 +48,7 @@ final class HistoryRing {
             try {
                 if (block != null && savedBytes < block.length()) save(block);
             } catch (IOException _) {
-                // That is a gap then: only one block is kept in the heap.
+                // The unsaved samples are lost, because only one block is kept in memory.
             }
             block = new HistoryBlock(fromMs, stepMs, bytes(fromMs), _ -> false, _ -> {});
             savedBytes = block.length();
@@ -60,7 +60,8 @@ final class HistoryRing {
         save(block);
     }
 
-    /// Never synced: what a power cut takes is a gap, and the logs do not wait for it.
+    /// Writes the block's new bytes without an fsync, which could delay the logs. A power failure only leaves a gap in
+    /// the history.
     private void save(HistoryBlock block) throws IOException {
         long place = place(block.fromMs());
         try (var out = new RandomAccessFile(file.toFile(), "rw")) {
@@ -82,7 +83,7 @@ final class HistoryRing {
         }
     }
 
-    /// What cannot be read is as what was never written.
+    /// Returns a block's bytes. What cannot be read stays zero, like a block that was never written.
     private byte[] bytes(long blockFromMs) {
         synchronized (this) {
             if (open != null && open.fromMs() == blockFromMs) return open.bytes().clone();
@@ -93,7 +94,7 @@ final class HistoryRing {
             in.seek(place(blockFromMs));
             in.readFully(found, 0, Math.clamp(in.length() - place(blockFromMs), 0, found.length));
         } catch (IOException _) {
-            // The checksums tell how much of it came.
+            // The checksums will show how much of the block was read.
         }
         return found;
     }

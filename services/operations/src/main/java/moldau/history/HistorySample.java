@@ -7,12 +7,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What was measured in one stretch of time. What is not in it is not known.
+/// The metrics of the node, its topics and groups for one interval. A missing value means unknown.
 public final class HistorySample {
     private final long atMs;
     private final Map<Measured, double[]> values = new HashMap<>();
 
-    /// @param atMs when the stretch began
+    /// @param atMs the start of the interval
     public HistorySample(long atMs) {
         this.atMs = atMs;
     }
@@ -21,7 +21,7 @@ public final class HistorySample {
         return atMs;
     }
 
-    /// @param value negative or not a number if it is not known
+    /// @param value negative or NaN if it is not known
     public HistorySample put(Measured of, Measure measure, double value) {
         double[] own = values.computeIfAbsent(of, _ -> unknown(of.kind()));
         own[of.kind().measures().indexOf(measure)] = value >= 0 ? value : Double.NaN;
@@ -34,7 +34,7 @@ public final class HistorySample {
         return none;
     }
 
-    /// Not a number if it is not known.
+    /// Returns a value, or NaN if it is not known.
     public double get(Measured of, Measure measure) {
         double[] own = values.get(of);
         return own == null ? Double.NaN : own[of.kind().measures().indexOf(measure)];
@@ -44,7 +44,7 @@ public final class HistorySample {
         return values.isEmpty();
     }
 
-    /// In the order of [Measured.Kind#measures].
+    /// Returns all values. Each array is in the order of [Measured.Kind#measures].
     Map<Measured, double[]> values() {
         return values;
     }
@@ -58,7 +58,7 @@ public final class HistorySample {
                 .toList();
     }
 
-    /// What is most worth its room first: the node, then topics and groups by turns.
+    /// Returns the entries by their priority for storage: the node, and then alternately the busiest topics and groups.
     List<Measured> byWorth() {
         var all = new ArrayList<>(all(Measured.Kind.NODE));
         List<Measured> topics = all(Measured.Kind.TOPIC);
@@ -70,7 +70,7 @@ public final class HistorySample {
         return all;
     }
 
-    /// Whether nothing happened to it.
+    /// Whether a topic had no traffic, or a group had neither lag nor progress.
     boolean isQuiet(Measured of) {
         return weight(of) == 0;
     }

@@ -1,6 +1,6 @@
 package moldau.history;
 
-/// What is remembered of a node, a topic or a group.
+/// A metric that the history stores for a node, a topic or a group.
 public enum Measure {
     /// Records a second that clients wrote.
     RECORDS_IN("recordsIn", Over.MEAN),
@@ -8,9 +8,9 @@ public enum Measure {
     BYTES_IN("bytesIn", Over.MEAN),
     /// Bytes a second that clients read.
     BYTES_OUT("bytesOut", Over.MEAN),
-    /// What 99 of 100 writes did not exceed.
+    /// The 99th percentile of the produce latency.
     WRITE_MS("writeMs", Over.MOST),
-    /// The same of reads, without their wait for records to come.
+    /// The 99th percentile of the fetch latency, without the time spent waiting for records.
     READ_MS("readMs", Over.MOST),
     /// Bytes of logs on this node.
     SIZE("bytes", Over.MOST),
@@ -20,12 +20,12 @@ public enum Measure {
     MISSING("missing", Over.MOST),
     /// Records that a group has not read.
     LAG("lag", Over.MOST),
-    /// How long ago the first of them was written; of a node, that of the group which is furthest behind.
+    /// The age of a group's oldest unread record. For a node, the maximum of all groups.
     BEHIND_MS("behindMs", Over.MOST),
-    /// Records a second by which a group's offsets went on.
+    /// The records per second by which a group's offsets advanced.
     RECORDS_READ("recordsRead", Over.MEAN);
 
-    /// What stands for several samples. Where a peak is the news, a mean would hide it.
+    /// How several samples are aggregated. Some metrics use an extreme, because a mean would hide their peaks.
     enum Over { MEAN, MOST, LEAST }
 
     private final String key;

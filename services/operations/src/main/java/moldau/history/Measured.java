@@ -18,7 +18,8 @@ import java.util.List;
 public record Measured(Kind kind, String name) {
     public static final Measured NODE = new Measured(Kind.NODE, "");
 
-    /// The order of kinds and of their measures is that of the file: another one takes a new [HistoryBlock#FORMAT].
+    /// The order of the kinds and of their measures is part of the file format. Changing it needs a new
+    /// [HistoryBlock#FORMAT].
     public enum Kind {
         NODE(RECORDS_IN, BYTES_IN, BYTES_OUT, WRITE_MS, READ_MS, SIZE, DISK_FREE, MISSING, BEHIND_MS),
         TOPIC(RECORDS_IN, BYTES_IN, BYTES_OUT, SIZE),

@@ -9,8 +9,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
-/// What a node remembers: a sample of every ten seconds for a day, and of every five minutes for a month. The node
-/// adds to it from one thread; anybody may read, other processes too, and also while the node is down.
+/// A node's metric history: one sample per ten seconds for a day, and one per five minutes for a month. One thread of
+/// the node adds samples. Any thread or process may read them, even while the node is down.
 ///
 /// It is a plain file at the top of a data directory, where Apache Kafka looks at directories only.
 public final class NodeHistory {
@@ -19,33 +19,34 @@ public final class NodeHistory {
     public static final long KEPT_MS = Duration.ofDays(31).toMillis();
     private static final long FINE_KEPT_MS = Duration.ofDays(1).toMillis();
     private static final long COARSE_STEP_MS = 300_000;
-    /// Steps that people read easily; from five minutes on they are made of coarse samples.
+    /// The round step sizes that a query can return. Steps of five minutes and more are computed from the coarse
+    /// samples.
     private static final long[] STEPS_MS = LongStream.of(10, 20, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200,
             10_800, 21_600, 43_200, 86_400).map(seconds -> seconds * 1_000).toArray();
-    /// The sums of a span take no more samples than this.
+    /// The resolution, in steps, by which [#all] chooses between fine and coarse samples.
     private static final int SUMMED_MAX = 720;
 
-    /// Samples of equal steps without one left out; where nothing was measured, they are empty.
+    /// A time series with one sample for every step. The sample of a step without measurements is empty.
     public record Course(long fromMs, long stepMs, List<HistorySample> samples) {}
 
     private final HistoryRing fine;
     private final HistoryRing coarse;
-    /// Of the last sample; -1 until it was looked for.
+    /// The time of the last sample; -1 until the first [#add] has looked it up.
     private long lastMs = -1;
 
-    /// Touches nothing yet.
+    /// Does not open or create the file yet.
     public NodeHistory(Path directory) {
         Path file = directory.resolve(FILE);
         fine = new HistoryRing(file, 0, STEP_MS, FINE_KEPT_MS);
         coarse = new HistoryRing(file, fine.end(), COARSE_STEP_MS, KEPT_MS);
     }
 
-    /// @param sample of the [#STEP_MS] from its time on
-    /// @throws IOException if the disk does not take it; the next one may be added all the same
+    /// @param sample covers the [#STEP_MS] that begin at its time
+    /// @throws IOException if the write fails; further samples may still be added
     public void add(HistorySample sample) throws IOException {
         assert sample.atMs() % STEP_MS == 0 : "samples are of the clock's slots";
         if (lastMs < 0) {
-            // The five minutes in which the node ended have no coarse sample yet.
+            // Find the last sample before the restart, because its five-minute period has no coarse sample yet.
             lastMs = sample.atMs();
             fine.read(sample.atMs() - FINE_KEPT_MS, sample.atMs(), _ -> false, each -> lastMs = each.atMs());
         }
@@ -62,7 +63,7 @@ public final class NodeHistory {
         }
     }
 
-    /// How it went with one of them, in about `points` steps or fewer.
+    /// Returns the time series of the node, a topic or a group, in about `points` steps or fewer.
     public Course course(Measured of, long fromMs, long toMs, int points, long nowMs) {
         long stepMs = step(fromMs, toMs, points, nowMs);
         long firstMs = fromMs - fromMs % stepMs;
@@ -75,7 +76,7 @@ public final class NodeHistory {
         return new Course(firstMs, stepMs, samples);
     }
 
-    /// All of a span as one step, which is widened to the samples that there are.
+    /// Aggregates a time range into a single sample. The range is widened to the boundaries of the stored samples.
     public Course all(long fromMs, long toMs, long nowMs) {
         long stepMs = step(fromMs, toMs, SUMMED_MAX, nowMs) < COARSE_STEP_MS ? STEP_MS : COARSE_STEP_MS;
         long firstMs = fromMs - fromMs % stepMs;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Makes one sample of several. What was not measured counts for nothing, not for zero.
+/// Aggregates several samples into one. Unknown values are ignored, and do not count as zero.
 final class SampleFold {
     private static final class Sums {
         final double[] values;
@@ -18,7 +18,7 @@ final class SampleFold {
 
     private final Map<Measured, Sums> sums = new HashMap<>();
 
-    /// @param weight how long a time the sample is of
+    /// @param weight the duration that the sample covers
     void add(HistorySample sample, long weight) {
         sample.values().forEach((of, values) -> {
             Sums own = sums.computeIfAbsent(of, _ -> new Sums(values.length));

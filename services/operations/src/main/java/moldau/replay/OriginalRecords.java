@@ -15,7 +15,7 @@ import moldau.wire.Errors;
 /// Finds the records that dead letters name. Apache Kafka's brokers never copy a record's headers into its dead letter,
 /// and copy its key and value only on request.
 final class OriginalRecords {
-    /// Letters mostly come in the order of their records, so the following records are kept up to this size.
+    /// The size of the read-ahead cache. Dead letters mostly come in the order of their original records.
     static final int CACHE_BYTES = 1 << 20;
     /// The clock of a record's producer may be ahead of the broker's by so much.
     private static final long CLOCK_SKEW_MS = 1_000;
@@ -35,8 +35,9 @@ final class OriginalRecords {
         this.reader = reader;
     }
 
-    /// @param letter whose origin exists
-    /// @return null if the record is gone, or the caller may not read it
+    /// Returns the original record of a dead letter, or null if it is gone or the caller may not read it.
+    ///
+    /// @param letter its origin partition must exist
     Received find(Received stored, DeadLetter letter) {
         Received found;
         try {
@@ -49,7 +50,8 @@ final class OriginalRecords {
         return found != null && belongTogether(stored, found) ? found : null;
     }
 
-    /// A topic that was created again has other records at the same offsets.
+    /// Whether a record is plausibly the dead letter's original. A recreated topic has other records at the same
+    /// offsets.
     private static boolean belongTogether(Received letter, Received original) {
         return letter.key() == null && letter.value() == null
                 ? original.timestampMs() <= letter.timestampMs() + CLOCK_SKEW_MS

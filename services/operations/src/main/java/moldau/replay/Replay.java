@@ -63,7 +63,8 @@ public final class Replay {
         journal.load();
         var notes = new ArrayList<String>();
         Map<TopicPartition, Long> before = ends(notes);
-        // A slip of the topic's name must not append a whole topic to itself.
+        // Records that are not dead letters need a target, a condition or a range, so that a wrong topic name cannot
+        // append a whole topic to itself.
         select(before, request.target() != null || request.condition() != null || request.has(Option.RANGE), check);
         if (selection.feedsDeadLetterTopic()) select(before, false, check);
         if (request.isOfOneRecord() && !selection.hasSeenRecord()) {

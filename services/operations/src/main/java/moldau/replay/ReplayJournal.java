@@ -32,7 +32,8 @@ import moldau.wire.message.MetadataResponse;
 final class ReplayJournal {
     /// A replay hands records to its producer only for this long after it has claimed them.
     static final Duration SENDING_MAX = Duration.ofSeconds(10);
-    /// By then the producer has also written them or given up, given [Replay#PRODUCER_SETTINGS].
+    /// A claim expires after this time. With [Replay#PRODUCER_SETTINGS], its records have been written or have failed
+    /// by then.
     private static final Duration CLAIM_LIFE = Duration.ofSeconds(30);
     private static final int REPLICAS = 3;
 
@@ -42,13 +43,15 @@ final class ReplayJournal {
     private final RangeReader reader;
     private final TopicPartition journal;
     private final String source;
-    /// It has the topic's id, because a topic that is created again uses the same offsets for other records.
+    /// The prefix of this topic's journal keys. It includes the topic id, because a recreated topic reuses offsets for
+    /// other records.
     private final String keyPrefix;
     private final RecordSet sent;
     /// What other replays have sent since this one was planned.
     private final RecordSet sentMeanwhile;
     private final Map<String, Claim> claims = new HashMap<>();
-    /// The results of abandoned claims. A preview must not write them.
+    /// For each claim of an interrupted replay, the records that were found in their targets. A preview must not write
+    /// this to the journal.
     private final Map<String, JournalEntry> settled = new HashMap<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private long position;
@@ -187,7 +190,7 @@ final class ReplayJournal {
         });
     }
 
-    /// The user has not named this topic, so a refusal has to say what it is for.
+    /// Adds the journal topic's purpose to an authorization error, because the user has not named that topic.
     private <T> T explained(Supplier<T> call) {
         try {
             return call.get();

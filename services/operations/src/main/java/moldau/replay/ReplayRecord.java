@@ -35,7 +35,8 @@ record ReplayRecord(Received stored, DeadLetter letter, Received original) {
         return original == null && letter != null ? letter.ownHeaders() : content().headers();
     }
 
-    /// Streams writes an empty letter when it no longer has the bytes of the input.
+    /// Whether the dead letter may lack parts of its original, which has not been found. Streams writes an empty dead
+    /// letter when it no longer has the input's bytes.
     boolean mayLackParts() {
         return letter != null && (letter.mayLackParts() || isEmpty()) && original == null;
     }
@@ -49,7 +50,8 @@ record ReplayRecord(Received stored, DeadLetter letter, Received original) {
         return stored.key() == null && stored.value() == null;
     }
 
-    /// A condition sees the dead letter as if it held a whole copy of its record.
+    /// Returns the record that a filter is applied to: the dead letter, with the original's key, value and headers if
+    /// that was found.
     Received searchable() {
         if (original == null) return stored;
         return new Received(stored.topic(), stored.partition(), stored.offset(), stored.timestampMs(),

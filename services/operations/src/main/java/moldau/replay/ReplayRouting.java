@@ -16,7 +16,8 @@ import moldau.wire.message.MetadataResponse;
 
 /// Decides what is sent for a record, and to which topic and partition.
 final class ReplayRouting {
-    /// The names come from headers, so anybody who writes dead letters can make up any number of them.
+    /// The limit on distinct topics to look up. Their names come from headers, so a producer of dead letters could
+    /// invent any number.
     private static final int TOPICS_MAX = 1_000;
     private static final String CLEANUP = "cleanup.policy";
 
@@ -52,7 +53,8 @@ final class ReplayRouting {
                 ReplayMark.added(record.headers(), record.stored()));
     }
 
-    /// Producers hash keys in different ways, so the partition that a record was in is the best guess for its key.
+    /// Chooses the target partition. The record's original partition is preferred, because its producer may have used
+    /// any partitioner.
     int partition(ReplayRecord record) {
         int count = partitions(target(record));
         TopicPartition origin = record.origin();

@@ -21,11 +21,12 @@ import moldau.replay.ReplayTally.Remark;
 final class ReplaySelection {
     private static final int SAMPLES = 5;
     private static final int SAMPLE_BYTES = 60;
-    /// A dead letter that is written twice is recognized within so many letters.
+    /// How many recent dead letters are remembered to detect duplicates.
     private static final int RECENT_LETTERS = 20_000;
     private static final int LETTER_HEAP_BYTES = 180;
 
-    /// The hashes tell records apart that had the same offset in a topic that was created again.
+    /// Identifies a failed record. The hashes distinguish records that had the same offset before and after their topic
+    /// was recreated.
     private record Failed(TopicPartition origin, long offset, int keyHash, int valueHash) {}
 
     final RecordSet chosen;

@@ -75,7 +75,8 @@ final class ReplaySender {
             else failures.add(failure);
         });
         sent += written.size();
-        // After any other failure a record may have been written. The claim then stays for the next replay to settle.
+        // Confirm only if every failure was a definite rejection. Otherwise a record may have been written, and the
+        // next replay resolves the claim.
         if (failures.stream().allMatch(ReplaySender::isRejection)) journal.confirm(producer, key, written);
         if (failures.isEmpty()) return;
         throw failures.getFirst() instanceof RuntimeException e ? e : new CompletionException(failures.getFirst());

@@ -29,7 +29,7 @@ public final class AclFlaws {
     }
 
     private final Supplier<Map<String, String>> source;
-    /// Null until an ACL looks wrong.
+    /// A broker's settings, which are loaded when the first ACL looks wrong; null until then.
     private Map<String, String> settings;
 
     /// @param source gives a broker's settings, or none if they cannot be read
@@ -51,7 +51,7 @@ public final class AclFlaws {
         });
     }
 
-    /// May block.
+    /// Returns why an ACL for this principal and host would match no client, if that is so. May block.
     public Optional<Flaw> find(String principal, String host) {
         Optional<String> ofPrincipal = PrincipalName.parse(principal) instanceof PrincipalName name ? name.flaw()
                 : Optional.of("'" + principal + "' has no type");
@@ -59,7 +59,8 @@ public final class AclFlaws {
                 .or(() -> ofHost(host).map(why -> new Flaw(why, isBuiltIn(AUTHORIZER))));
     }
 
-    /// The controller checks networks, and an address with a zone is compared as it is.
+    /// Returns why a host would match no client. CIDR ranges are left to the controller's validation, and an IPv6
+    /// address with a zone is matched literally.
     private static Optional<String> ofHost(String host) {
         if (host.equals("*") || host.contains("/") || host.contains("%")) return Optional.empty();
         if (Addresses.bytes(host) == null) return Optional.of("'" + host + "' is not an IP address");
@@ -67,7 +68,7 @@ public final class AclFlaws {
                 .map(spelled -> "brokers spell the address " + host + " as " + spelled);
     }
 
-    /// Also on each listener.
+    /// Whether a class setting names no plug-in, neither for the broker nor for any listener.
     private boolean isBuiltIn(String key) {
         if (settings == null) settings = source.get();
         return settings.containsKey(key) && settings.entrySet().stream()

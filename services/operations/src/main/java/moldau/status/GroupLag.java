@@ -10,24 +10,24 @@ import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.wire.message.DescribeClusterResponse;
 
-/// How far the groups are behind that one broker looks after, partition by partition. Each group has one such
-/// broker, so that nodes that all tell theirs tell each group once.
+/// Computes the lag per partition of the groups that one broker coordinates. If every node reports its own groups, each
+/// group is reported exactly once.
 public final class GroupLag {
-    /// @param offset the committed one; -1 if there is none
-    /// @param records still to come
-    /// @param behindMs how long ago the first of them was written; 0 if there is none, -1 if unknown
-    /// @param leftMs how long until retention may delete the first of them; -1 if it does not
+    /// @param offset the committed offset; -1 if there is none
+    /// @param records the lag in records
+    /// @param behindMs the age of the oldest unread record; 0 if there is none, -1 if unknown
+    /// @param leftMs how long until retention may delete that record; -1 if it never does
     public record Row(
             String group, TopicPartition partition, long offset, long records, long behindMs, long leftMs) {}
 
-    /// @param members of each group, as far as they are known
+    /// @param members the number of members of each group, if it is known
     public record Lags(List<Row> rows, Map<String, Integer> members) {}
 
     private final int broker;
     private final LagTimes times;
 
-    /// @param broker its id
-    /// @param consumers gives a new one each time
+    /// @param broker the coordinator's broker id
+    /// @param consumers creates a new consumer on each call
     public GroupLag(int broker, Supplier<Consumer> consumers) {
         this.broker = broker;
         this.times = new LagTimes(new WrittenAt(consumers), new Retention());

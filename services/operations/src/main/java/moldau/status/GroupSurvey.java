@@ -13,24 +13,26 @@ import moldau.client.Groups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
-/// How all groups of a cluster fare, for who asks every few seconds for ever. No record is read for a group that
-/// keeps up: when its next one was written follows from where the partition ended in the looks before. For one thread.
+/// Measures the lag of all groups, for a caller that polls every few seconds indefinitely. No record is fetched for a
+/// group that keeps up: its time lag is estimated from the end offsets of the previous polls. Not thread-safe.
 public final class GroupSurvey {
-    /// After a longer pause, the ends of the look before say too little.
+    /// After a longer pause between polls, the earlier end offsets are discarded as too old for estimates.
     private static final long PAUSE_MS = 30_000;
-    /// So many looks are kept. Streams commits every 30 seconds, and keeps up all the same.
+    /// How many polls' end offsets are kept. They must cover a healthy Streams application, which commits only every 30
+    /// seconds.
     private static final int LOOKS_MAX = 6;
-    /// One record of a partition is wanted. A larger batch comes all the same, by itself.
+    /// A small fetch size, since one record per partition is enough. A broker still returns a first batch that is
+    /// larger.
     private static final Map<String, String> LITTLE = Map.of("max.partition.fetch.bytes", "16384");
     private static final long UNKNOWN = -1;
 
-    /// Each figure is -1 where it is not known.
+    /// One group's lag and progress. Each figure is -1 if it is not known.
     ///
-    /// @param lag records still to come
-    /// @param readPerSecond by how many its offsets went on since the look before
-    /// @param behindMs how long ago the first record was written that it has not read. Above a minute, it may
-    ///        leave out partitions whose records could not be read.
-    /// @param leftMs how long until retention may delete that; -1 also if it does not
+    /// @param lag in records
+    /// @param readPerSecond how fast the committed offsets have advanced since the previous poll
+    /// @param behindMs the age of the oldest unread record. Above a minute, it may leave out partitions whose records
+    ///     could not be read.
+    /// @param leftMs how long until retention may delete that record; -1 also if it never does
     public record Fare(String group, boolean hasMembers, long lag, double readPerSecond, long behindMs, long leftMs) {}
 
     /// @param isWhole whether all brokers answered, so that a group that is not named is gone
@@ -42,18 +44,18 @@ public final class GroupSurvey {
     private record Ends(long atMs, Map<TopicPartition, Long> all) {}
 
     private final LagTimes times;
-    /// The oldest first.
+    /// The end offsets at the last polls, the oldest first.
     private final ArrayDeque<Ends> trail = new ArrayDeque<>();
     private Map<String, GroupPosition> before = Map.of();
 
-    /// @param consumers gives a new one each time, with these settings changed
+    /// @param consumers creates a new consumer with the given overrides of its settings
     public GroupSurvey(Function<Map<String, String>, Consumer> consumers) {
         this.times = new LagTimes(new WrittenAt(() -> consumers.apply(LITTLE)), new Retention());
     }
 
-    /// Blocks while the brokers are asked.
+    /// Measures all groups once. Blocks.
     ///
-    /// @param brokers that are up
+    /// @param brokers the ids of the running brokers
     public Fares look(Admin admin, List<Integer> brokers) {
         var groups = new HashMap<String, GroupPosition>();
         boolean isWhole = true;
@@ -68,7 +70,7 @@ public final class GroupSurvey {
         var now = new Ends(System.currentTimeMillis(), ends);
         long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
         if (sinceMs < 0 || sinceMs > PAUSE_MS) trail.clear();
-        // When many groups lag at once, one look cannot read a record for all, and none may always be the last.
+        // One poll cannot fetch a timestamp for every lagging group, so shuffle them to avoid starving any.
         var shuffled = new ArrayList<>(groups.values());
         Collections.shuffle(shuffled);
         Map<String, List<PartitionLag>> lags = LagCount.of(admin, shuffled, ends);
@@ -102,7 +104,7 @@ public final class GroupSurvey {
             Long was = each.all.get(partition);
             if (was == null) continue;
             if (offset >= was) {
-                // What came between two looks is taken to have come evenly.
+                // Interpolate, assuming that records arrived at a constant rate between the two polls.
                 double part = (offset - was + 0.5) / (later.all.get(partition) - was);
                 return each.atMs + (long) (part * (later.atMs - each.atMs));
             }

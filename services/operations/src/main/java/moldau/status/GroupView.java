@@ -21,24 +21,27 @@ import moldau.wire.message.MetadataResponse;
 /// @param isWhole whether it is known by how much time they are behind
 /// @param isPartial whether a coordinator did not respond, so that there may be more groups
 public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial) {
-    /// Of so many groups the names are told before anything else is known.
+    /// With more groups than this, the first view omits the time lag, so that it appears quickly.
     private static final int MANY = 100;
-    /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
+    /// A lag counts as rising after it has grown for this many samples, which take longer than the usual commit
+    /// interval.
     private static final int RISING_MOMENTS = 3;
     private static final int URGENT = 5;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
-    /// The protocol types of groups that read records, as Connect's workers do not. Without members it may be empty.
+    /// The protocol types of groups that consume records, unlike Connect's workers. A group without members may have an
+    /// empty type.
     private static final List<String> READING_PROTOCOLS = List.of("", "consumer", "share", "streams");
     public static final Moments AXIS = new Moments(4_000);
 
-    /// @param records still to come; -1 unless that is known of all its partitions
-    /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
-    /// @param leftMs how long until retention may delete the first of them; -1 if it does not
-    /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
+    /// @param records the lag in records; -1 unless it is known for all partitions
+    /// @param behindMs the age of the oldest unread record; 0 if there is none, -1 if unknown
+    /// @param leftMs how long until retention may delete that record; -1 if it never does
+    /// @param trend the recent samples of `behindMs`, the newest last; -1 where it is not known
     public record Row(
             String name, String kind, String state, List<String> topics, long records,
             long behindMs, long leftMs, long[] trend) {
-        /// A group that commits seldom has a lag like a saw's teeth, so the lag must also be at its highest.
+        /// Whether the lag keeps growing. It must also be at its maximum, because a group that rarely commits has a
+        /// sawtooth lag.
         public boolean isLagRising() {
             int last = trend.length - 1;
             for (int i = last - RISING_MOMENTS; i < last; i++) {
@@ -48,7 +51,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
                     && trend[last] == Arrays.stream(trend).max().orElseThrow();
         }
 
-        /// The same group while its coordinator does not respond.
+        /// Returns this row with its figures unknown, for a group whose coordinator does not respond.
         private Row unknown(int passed) {
             long[] moved = movedOn(this, passed);
             moved[Moments.COUNT - 1] = Moments.UNKNOWN;
@@ -113,7 +116,9 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         return new GroupView(now, rows, isWhole, isPartial);
     }
 
-    /// @param before null for a group that is new
+    /// Returns a group's lag series, shifted by the time steps that have passed.
+    ///
+    /// @param before null for a new group
     private static long[] movedOn(Row before, int moments) {
         long[] trend = new long[Moments.COUNT];
         Arrays.fill(trend, Moments.UNKNOWN);
@@ -125,7 +130,8 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         LagTotal total = LagTotal.of(lags);
         // Brokers leave out the offsets of topics that the caller may not describe, so no offsets do not mean no lag.
         boolean isHidden = lags.isEmpty() && READING_PROTOCOLS.contains(group.protocolType());
-        // Busy groups can have more records to look up than one view reads. The ones that were read then stand for all.
+        // One refresh may not fetch the timestamps of all of a busy group's partitions. Those that it has fetched then
+        // serve as a sample.
         boolean isSample = total.knownBehindMs() > 0 && lags.stream().filter(each -> each.behindMs() < 0)
                 .allMatch(each -> each.needsRecordTime() && !writtenAt.isUnreadable(each.partition()));
         long behindMs = isHidden ? Moments.UNKNOWN : isSample ? total.knownBehindMs() : total.behindMs();

@@ -10,17 +10,19 @@ import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 
-/// A transaction that is open in a partition: who reads committed records gets nothing that came after its first.
+/// An open transaction in a partition, which blocks `read_committed` consumers at its first offset.
 ///
-/// @param coordinated what its coordinator knows; null if none knows it, or tells who asks
+/// @param coordinated the coordinator's description; null if no coordinator knows the transaction, or the caller may
+///     not describe it
 public record Holdup(TopicPartition partition, Producer producer, TransactionStates.Described coordinated) {
-    /// Younger ones are about to end.
+    /// By default, only transactions older than this are reported. Younger ones usually end soon.
     public static final long LONG_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
 
-    /// The partitions in which something is open, with how many records wait there. Blocks.
+    /// Returns the partitions with an open transaction, each with the number of offsets beyond its last stable offset.
+    /// Blocks.
     ///
-    /// @param ends where those read who read everything
+    /// @param ends the high watermarks
     public static Map<TopicPartition, Long> waiting(Admin admin, Map<TopicPartition, Long> ends) {
         var wanted = new TreeMap<TopicPartition, Long>();
         ends.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
@@ -31,7 +33,7 @@ public record Holdup(TopicPartition partition, Producer producer, TransactionSta
         return waiting;
     }
 
-    /// Blocks for a question to each partition.
+    /// Returns the open transactions of these partitions. Blocks for one request per partition.
     public static List<Holdup> in(Admin admin, Collection<TopicPartition> partitions) {
         var open = new ArrayList<Holdup>();
         for (TopicPartition partition : partitions) {
@@ -47,7 +49,7 @@ public record Holdup(TopicPartition partition, Producer producer, TransactionSta
         }).toList();
     }
 
-    /// How long ago it wrote its last record.
+    /// Returns the time since the producer's last record in this partition.
     public long silentMs(long nowMs) {
         return nowMs - producer.lastTimestamp();
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 
-/// Adds to lags in records their lag in time, and the time that retention leaves.
+/// Extends lags in records with the time lag, and with the time left until retention deletes unread records.
 public record LagTimes(WrittenAt writtenAt, Retention retention) {
     /// Reads the records and the settings that [#added] needs for these lags. Blocks.
     public void learn(Admin admin, Stream<PartitionLag> lags, List<Integer> brokers) {

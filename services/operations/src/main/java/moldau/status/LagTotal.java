@@ -9,7 +9,8 @@ import java.util.Collection;
 /// @param leftMs how long until retention may delete an unread record; -1 if it does not
 public record LagTotal(long knownRecords, boolean hasUnknownLag, long notDue, long knownBehindMs, boolean hasUnknownAge,
         long leftMs) {
-    /// Below this lag, a group would look well although the partitions that cannot be measured may be far behind.
+    /// A time lag up to this value is reported as unknown if some partitions could not be measured, because they may be
+    /// far behind.
     private static final long LATE_MS = 60_000;
 
     public static LagTotal of(Collection<PartitionLag> lags) {
@@ -26,7 +27,7 @@ public record LagTotal(long knownRecords, boolean hasUnknownLag, long notDue, lo
         return hasUnknownLag ? PartitionLag.UNKNOWN : knownRecords;
     }
 
-    /// Returns -1 if the partitions that are known would make the group look well.
+    /// Returns the time lag, or -1 if the measured partitions look healthy but others are unknown.
     long behindMs() {
         return hasUnknownAge && knownBehindMs <= LATE_MS ? PartitionLag.UNKNOWN : knownBehindMs;
     }

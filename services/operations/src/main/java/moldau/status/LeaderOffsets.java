@@ -7,7 +7,8 @@ import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
-/// Offsets for a display, which is better off with gaps than with a minute's wait for a leader that is gone.
+/// Lists offsets for display. Partitions whose leader does not respond are left out, instead of delaying the result for
+/// a minute.
 public final class LeaderOffsets {
     /// The leader of a new partition, or a new leader, is ready within this time.
     private static final long RETRY_MS = 2_000;

@@ -117,7 +117,7 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     ///
     /// @throws Refused if it cannot go there, or has moved since `from` was read
     public static void move(Admin admin, MirrorDefinition from, MirrorPhase to) {
-        // What an operator has accepted counts for one promotion only.
+        // Also clear the operator's acceptance of state that is not mirrored, which is valid for one promotion only.
         admin.alterConfigs(Admin.BROKER, "", List.of(
                 new Admin.ConfigOp(
                         MirrorDefinition.key(from.name(), MirrorDefinition.STATE), Admin.ConfigOp.SET, from.next(to)),

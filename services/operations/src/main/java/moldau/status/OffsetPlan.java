@@ -48,7 +48,8 @@ public final class OffsetPlan {
         this.isShared = isShared;
     }
 
-    /// For a group of whichever type it has. A group that does not exist yet becomes a consumer group.
+    /// Creates a plan after looking up whether the group is a share group. A group that does not exist yet becomes a
+    /// consumer group.
     public static OffsetPlan of(Admin admin, String group) {
         return new OffsetPlan(admin, group, admin.groups().shares().find(group) != null);
     }

@@ -36,7 +36,7 @@ public record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> lat
         return silent.containsKey(broker) || fenced.contains(broker);
     }
 
-    /// Returns the brokers among these that are worth a request.
+    /// Returns the given brokers without those that are known not to respond.
     public List<Integer> responding(List<Integer> brokers) {
         return brokers.stream().filter(each -> !silent.containsKey(each)).toList();
     }

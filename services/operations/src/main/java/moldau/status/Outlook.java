@@ -8,15 +8,15 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.wire.message.MetadataResponse;
 
-/// The cluster as the console's lists show it, for who prints it elsewhere. For one thread.
+/// Provides the console's lists of topics and groups for display outside the console. Not thread-safe.
 public final class Outlook {
-    /// @param perSecond records written since the look before
+    /// @param perSecond the records written per second since the previous snapshot
     /// @param bytes -1 if unknown
     public record Topic(String name, double perSecond, long bytes) {}
 
-    /// @param records still to come
-    /// @param behindMs how long ago the first of them was written; 0 if there is none, -1 if unknown
-    /// @param leftMs how long until retention may delete the first of them; -1 if it does not
+    /// @param records the lag in records
+    /// @param behindMs the age of the oldest unread record; 0 if there is none, -1 if unknown
+    /// @param leftMs how long until retention may delete that record; -1 if it never does
     public record Group(String name, String state, long records, long behindMs, long leftMs) {}
 
     /// @param topics the hottest first
@@ -29,13 +29,13 @@ public final class Outlook {
     private TopicView topics;
     private GroupView groups;
 
-    /// @param consumers gives a new one each time
+    /// @param consumers creates a new consumer on each call
     public Outlook(Supplier<Admin> admin, Supplier<Consumer> consumers) {
         this.admin = admin;
         this.writtenAt = new WrittenAt(consumers);
     }
 
-    /// How it is now. Blocks; rates are those since the last time.
+    /// Takes a snapshot, with the rates since the previous one. Blocks.
     public Moment next() {
         topics = TopicView.next(admin.get(), admin.get(), Outage.NONE, topics);
         groups = GroupView.next(admin.get(), writtenAt, retention, topics, Outage.NONE, groups);

@@ -19,7 +19,8 @@ public record PartitionLag(TopicPartition partition, long offset, long next, lon
         return new PartitionLag(partition, offset, offset, end, UNKNOWN, 0, UNKNOWN, UNKNOWN);
     }
 
-    /// Whether the time of the record at `next` would give the lag in time. In a queue, that job may not be due.
+    /// Whether the time lag needs the timestamp of the record at `next`. That timestamp is no use for a share group
+    /// with delayed records, because the record may not be due yet.
     boolean needsRecordTime() {
         return records > 0 && behindMs < 0 && notDue == 0;
     }
@@ -30,7 +31,7 @@ public record PartitionLag(TopicPartition partition, long offset, long next, lon
     PartitionLag timed(ToLongFunction<PartitionLag> writtenMs, Retention retention, long nowMs) {
         long written = needsRecordTime() ? writtenMs.applyAsLong(this) : UNKNOWN;
         long ageMs = written < 0 ? behindMs : Math.max(0, nowMs - written);
-        // Retention waits for jobs that are not due.
+        // Retention does not delete a share group's delayed records before they are due.
         long left = notDue > 0 ? Retention.NEVER : retention.leftMs(partition, next, end, ageMs);
         return new PartitionLag(partition, offset, next, end, records, notDue, ageMs, left);
     }

@@ -17,7 +17,7 @@ import moldau.wire.message.MetadataResponse;
 public record ReplicaCensus(
         Map<TopicPartition, List<Integer>> replicas, Map<TopicPartition, Integer> leaders, List<Integer> brokers) {
 
-    /// Blocks.
+    /// Reads the cluster's metadata. Blocks.
     public static ReplicaCensus of(Admin admin) {
         MetadataResponse now = admin.links().metadata(null, false);
         var replicas = new TreeMap<TopicPartition, List<Integer>>();
@@ -33,7 +33,7 @@ public record ReplicaCensus(
                 replicas, leaders, now.brokers().stream().map(MetadataResponse.Broker::nodeId).toList());
     }
 
-    /// There is nobody to ask about these, or to copy them from.
+    /// Returns the partitions that have no leader.
     public Set<TopicPartition> leaderless() {
         var found = new TreeSet<>(leaders.keySet());
         found.removeIf(this::isLed);
@@ -44,7 +44,8 @@ public record ReplicaCensus(
         return leaders.getOrDefault(partition, -1) >= 0;
     }
 
-    /// The bytes that each broker has of these partitions; one that nobody has is left out. Blocks.
+    /// Returns the size of each replica of these partitions, by broker. A partition that no broker reports is left out.
+    /// Blocks.
     public static Map<TopicPartition, Map<Integer, Long>> sizes(Admin admin, Set<TopicPartition> wanted) {
         var sizes = new HashMap<TopicPartition, Map<Integer, Long>>();
         if (wanted.isEmpty()) return sizes;

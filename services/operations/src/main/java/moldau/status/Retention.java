@@ -13,18 +13,18 @@ import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
 
-/// When retention overtakes a reader, which is when it may delete the first record that the reader has still to
-/// read. By age that is certain; by size it goes on as fast as since that record was written. Segments are deleted
-/// whole, so it may take longer, and never comes sooner.
+/// Estimates when retention may delete a consumer's oldest unread record. That is exact for retention by time. For
+/// retention by size, it assumes that the write rate since that record continues. Only whole segments are deleted, so
+/// the deletion may come later.
 public final class Retention {
-    /// Nothing is deleted, or it is not known what.
+    /// Means that retention deletes nothing, or that the topic's retention is not known.
     static final long NEVER = -1;
     private static final long FRESH_NANOS = 30_000_000_000L;
 
     public static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
 
-    /// @param ms how old records become; -1 for any age
-    /// @param bytes how much of a partition is kept; -1 for all
+    /// @param ms the effective `retention.ms`; -1 for no limit
+    /// @param bytes the effective `retention.bytes`; -1 for no limit
     public record Rule(long ms, long bytes) {
         static final Rule NONE = new Rule(-1, -1);
 
@@ -46,9 +46,10 @@ public final class Retention {
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private long readNanos;
 
-    /// Finds out what is kept of partitions where somebody is behind. Blocks, if it is not known from just before.
+    /// Loads the retention settings and sizes of the partitions that have lag. Blocks, unless they were loaded
+    /// recently.
     ///
-    /// @param brokers their ids
+    /// @param brokers the ids of the brokers to ask for sizes
     synchronized void learn(Admin admin, Set<TopicPartition> behind, List<Integer> brokers) {
         var topics = new TreeSet<String>();
         for (TopicPartition each : behind) topics.add(each.topic());
@@ -78,7 +79,7 @@ public final class Retention {
         }
     }
 
-    /// What one may not know is not told.
+    /// Returns the topics' retention settings, or none if a topic is unknown or the caller is not authorized.
     private static Map<String, List<DescribeConfigsResponse.Config>> configs(Admin admin, List<String> topics) {
         try {
             return admin.configs(Admin.TOPIC, topics, KEYS);

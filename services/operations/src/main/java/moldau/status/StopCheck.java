@@ -11,7 +11,7 @@ import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 /// already, or if the controllers that are caught up would be no majority. What no waiting can change, such as a topic
 /// with one replica, is only a warning. Otherwise, the node could never restart.
 public final class StopCheck {
-    /// The default of `controller.quorum.fetch.timeout.ms`, after which controllers give each other up.
+    /// The default of `controller.quorum.fetch.timeout.ms`, after which controllers consider each other failed.
     public static final long CAUGHT_UP_MS = 2_000;
     private static final int NAMES_MAX = 3;
 
@@ -56,10 +56,10 @@ public final class StopCheck {
         else falling.add(topic, index);
     }
 
-    /// A move cannot go on without the only whole replica, and a controller of Apache Kafka may elect the half-made
-    /// copy in its place.
+    /// Forbids the stop if this node has the only in-sync replica of a partition that is being reassigned. The copy
+    /// could not continue, and an Apache Kafka controller may elect the incomplete replica.
     ///
-    /// @param adding the replicas that a reassignment is adding
+    /// @param adding the replicas that the reassignment is adding
     public void reassignment(String topic, int index, List<Integer> adding, List<Integer> isr) {
         if (isr.equals(List.of(node)) && !isr.containsAll(adding)) copying.add(topic, index);
     }
@@ -69,7 +69,7 @@ public final class StopCheck {
     public void quorum(DescribeQuorumResponse.Partition quorum, long caughtUpMs) {
         List<ReplicaState> voters = quorum.currentVoters();
         if (voters.stream().noneMatch(each -> each.replicaId() == node)) return;
-        // The leader's own row holds the current time of the clock that all rows use.
+        // The newest timestamp is the leader's own, and gives the current time on the leader's clock.
         long nowMs = voters.stream().mapToLong(ReplicaState::lastCaughtUpTimestamp).max().orElse(-1);
         List<String> behind = voters.stream()
                 .filter(each -> each.replicaId() != node && each.replicaId() != quorum.leaderId())

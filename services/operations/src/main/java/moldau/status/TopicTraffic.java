@@ -13,13 +13,14 @@ import java.util.Set;
 /// @param isMeasured for each moment, whether anything is known of it
 public record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
     static final TopicTraffic NONE = new TopicTraffic(Map.of(), new boolean[Moments.COUNT]);
-    /// Over more moments than this, a mean does not say what happened in one of them.
+    /// A measurement that spans more time steps than this is shown as a gap, because its mean says little about each
+    /// step.
     private static final int SPREAD_MAX = 3;
-    /// The rate of now is that of so many moments, so that one late look shows no dent.
+    /// The current rate is the mean of this many time steps, so that one late measurement causes no dip.
     private static final int LATELY = 5;
 
-    /// @param written records since the look before, by topic
-    /// @param passed moments since then
+    /// @param written the records written since the previous measurement, by topic
+    /// @param passed the time steps since then
     TopicTraffic next(Map<String, Long> written, long sinceMs, int passed) {
         int from = Moments.COUNT - Math.max(1, passed);
         boolean[] measured = Arrays.copyOfRange(isMeasured, passed, Moments.COUNT + passed);
@@ -38,7 +39,7 @@ public record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
         return new TopicTraffic(moved, measured);
     }
 
-    /// Of these topics together; -1 at moments that were not measured.
+    /// Returns the summed rate of these topics per time step, with -1 for steps that were not measured.
     public float[] trend(Collection<String> topics) {
         float[] sum = new float[Moments.COUNT];
         for (String topic : topics) {
@@ -49,7 +50,7 @@ public record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
         return sum;
     }
 
-    /// -1 if none of the last moments was measured.
+    /// Returns a topic's current records per second, or -1 if none of the last time steps was measured.
     public float rate(String topic) {
         float[] own = rates.get(topic);
         float sum = 0;
@@ -62,7 +63,7 @@ public record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
         return count == 0 ? Moments.UNKNOWN : sum / count;
     }
 
-    /// The mean since the look before, however long ago that was.
+    /// Returns a topic's mean rate between the last two measurements, however far apart they were.
     float sinceLastLook(String topic) {
         return rates.containsKey(topic) ? rates.get(topic)[Moments.COUNT - 1] : 0;
     }

@@ -13,23 +13,23 @@ import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// All topics at a moment, with how much came since the moment before.
+/// A snapshot of all topics, with their recent traffic.
 ///
-/// @param ends first offset that is not there yet, of each partition that has a leader
+/// @param ends the end offset of each partition that has a leader
 /// @param sizes by topic, without the topics of which any partition's size is not known
 /// @param cluster with the brokers that are up
-/// @param away brokers that belong to the cluster and are not up
-/// @param isWhole whether more is known than names and leaders
+/// @param away the fenced brokers
+/// @param isWhole whether it has current offsets and sizes, and not only metadata
 public record TopicView(
         long atMs, DescribeClusterResponse cluster, List<DescribeClusterResponse.Broker> away,
         List<MetadataResponse.Topic> topics, Map<TopicPartition, Long> ends, Map<String, Size> sizes,
         TopicTraffic traffic, boolean isWhole) {
     public static final Moments AXIS = new Moments(2_000);
-    /// Of so many topics the names are told before anything else is known.
+    /// With more topics than this, the first view has only metadata, so that it appears quickly.
     private static final int MANY = 500;
-    /// Nobody looked for so long: who comes back sees what was, until more is known.
+    /// After a pause this long, a large cluster's view first shows the old figures, while the new ones are loaded.
     private static final long PAUSE_MS = 15_000;
-    /// Sizes cost a walk over all logs of a broker.
+    /// Sizes are refreshed only this often, because a broker has to visit all its logs for them.
     private static final long BYTES_EVERY_MS = 10_000;
 
     /// The size of one replica of each partition.
@@ -111,13 +111,13 @@ public record TopicView(
         var written = new HashMap<String, Long>();
         later.forEach((each, end) -> {
             Long was = ends.get(each);
-            // A topic that was made again begins anew.
+            // Ignore an end offset that has decreased, as it does when a topic is recreated.
             if (was != null && end > was) written.merge(each.topic(), end - was, Long::sum);
         });
         return traffic.next(written, nowMs - atMs, AXIS.between(atMs, nowMs));
     }
 
-    /// Of the leaders' logs, so that copies do not count.
+    /// Returns each topic's size, counting only the leaders' replicas.
     private static Map<String, Size> sizes(Admin admin, List<Integer> brokers, List<MetadataResponse.Topic> topics) {
         var leaders = new HashMap<TopicPartition, Integer>();
         for (MetadataResponse.Topic topic : topics) {
@@ -147,8 +147,8 @@ public record TopicView(
         return cluster.brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
     }
 
-    /// None where one may not know: sizes are for who may describe the cluster. None either of a broker that does not
-    /// respond.
+    /// Returns a broker's log directories, or an empty list if it does not respond or the caller may not describe the
+    /// cluster.
     public static List<DescribeLogDirsResponse.LogDir> logDirs(Admin admin, int broker) {
         try {
             return admin.replicas().logDirs(broker);

@@ -1,17 +1,17 @@
 package moldau.status;
 
-/// Something that a person should look after.
+/// A condition that needs an operator's attention.
 ///
-/// @param rule that found it, such as `disk-fills`
-/// @param subject what it is about: a group, a directory, a listener; empty for the cluster
-/// @param node whose matter it is; [#CLUSTER] if it is that of all
+/// @param rule the rule that found it, such as `disk-fills`
+/// @param subject the group, directory or listener concerned; empty for the cluster
+/// @param node the node concerned, or [#CLUSTER]
 /// @param title a sentence without its full stop
 /// @param detail whole sentences with figures, and what to do
 /// @param sinceMs when it was first seen
 public record Warning(String rule, String subject, int node, String title, String detail, long sinceMs) {
     public static final int CLUSTER = -1;
 
-    /// The same from its beginning to its end, and on all nodes.
+    /// Returns an id that stays the same while the warning lasts, and is the same on all nodes.
     public String id() {
         return rule + (node == CLUSTER ? "" : "/" + node) + (subject.isEmpty() ? "" : "/" + subject);
     }

@@ -18,38 +18,38 @@ import moldau.client.TopicPartition;
 import moldau.client.common.errors.TopicAuthorizationException;
 import moldau.wire.Errors;
 
-/// When the record at an offset was written: the time by which a reader that stands there is behind.
-/// Records are read for it, one for each place, and what was read is remembered.
+/// Looks up the timestamps of the records at given offsets, from which a group's time lag is computed. It fetches one
+/// record per offset, and caches the results.
 public final class WrittenAt {
     private record Place(TopicPartition partition, long offset) {}
 
-    /// The time of a place that no record follows, as when only a transaction marker does, or retention has emptied the
-    /// partition. It lies in the future, so a reader that stands there is not behind.
+    /// The timestamp of an offset that no record follows, as when only a transaction marker does, or retention has
+    /// emptied the partition. It lies in the future, so a consumer at that offset has no time lag.
     static final long NOT_YET = Long.MAX_VALUE;
 
-    /// More places are looked up the next time.
+    /// The most offsets that one call looks up. The rest wait for the next call.
     private static final int PLACES_MAX = 500;
-    /// A round of lookups takes no longer than this, and none begins later.
+    /// The timeout of one round of lookups. A call also starts no new round after this time.
     private static final Duration PATIENCE = Duration.ofMillis(1_500);
-    /// For so many calls, a place that was refused gets only the lookups that the others leave.
+    /// An offset whose lookup was refused has the lowest priority for this many calls.
     private static final int REFUSED_CALLS = 100;
 
     private final Supplier<Consumer> consumers;
     private final Map<Place, Long> known = new HashMap<>();
-    /// The places that no record follows, with the ends of their partitions up to which that is so.
+    /// The offsets that no record follows, each with the end offset up to which that was checked.
     private final Map<Place, Long> emptyUntil = new HashMap<>();
-    /// The call at which each place that is not known has begun to wait. Busy groups have new places each time, which
-    /// must not take the turn of a group that stands still.
+    /// For each unresolved offset, the number of the call since which it has waited. The oldest go first, so that the
+    /// ever new offsets of busy groups cannot starve a stalled group.
     private final Map<Place, Long> waitingSince = new HashMap<>();
     private final Set<TopicPartition> unreadable = new HashSet<>();
     private long calls;
 
-    /// @param consumers gives a new one each time
+    /// @param consumers creates a new consumer on each call
     public WrittenAt(Supplier<Consumer> consumers) {
         this.consumers = consumers;
     }
 
-    /// -1 if it is not known, and [#NOT_YET] if there is no record.
+    /// Returns the cached timestamp at an offset: -1 if it is not known, and [#NOT_YET] if there is no record.
     public synchronized long of(TopicPartition partition, long offset) {
         var place = new Place(partition, offset);
         return emptyUntil.containsKey(place) ? NOT_YET : known.getOrDefault(place, -1L);
@@ -60,9 +60,10 @@ public final class WrittenAt {
         return unreadable.contains(partition);
     }
 
-    /// Looks up what is not known yet, and forgets all other places. A record that cannot be read stays unknown.
+    /// Fetches the timestamps that are not cached yet, and evicts all offsets that are not in `places`. A record that
+    /// cannot be read stays unknown.
     ///
-    /// @param places offsets before their partitions' ends; of those that have waited equally long, the first go first
+    /// @param places offsets below their partitions' ends; those that have waited equally long are read in this order
     public synchronized void learn(
             Map<TopicPartition, ? extends NavigableSet<Long>> places, Map<TopicPartition, Long> ends) {
         calls++;
@@ -79,7 +80,7 @@ public final class WrittenAt {
         var wanted = new ArrayList<>(
                 all.stream().sorted(Comparator.comparing(waitingSince::get)).limit(PLACES_MAX).toList());
 
-        // A partition has one position, so places of one partition take turns.
+        // A consumer has one position per partition, so each round reads at most one offset of each.
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (!wanted.isEmpty()) {
             var round = new HashMap<TopicPartition, Place>();
@@ -103,7 +104,8 @@ public final class WrittenAt {
                 List<Received> records = poll(consumer, open.keySet());
                 for (Received each : records) {
                     var partition = new TopicPartition(each.topic(), each.partition());
-                    // The first that comes: compaction may have taken the one that was there.
+                    // Use the first record that arrives, because compaction may have removed the one at the exact
+                    // offset.
                     Place place = open.remove(partition);
                     if (place == null) continue;
                     known.put(place, each.timestampMs());
@@ -116,7 +118,7 @@ public final class WrittenAt {
         }
     }
 
-    /// @param open loses the partitions whose end was reached without a record
+    /// Records the partitions whose end was reached without a record, and removes them from `open`.
     private void noteEmpty(Consumer consumer, Map<TopicPartition, Place> open, Map<TopicPartition, Long> ends) {
         for (TopicPartition each : List.copyOf(open.keySet())) {
             // Once the lag is known, asking for the position does not block.
@@ -126,14 +128,15 @@ public final class WrittenAt {
         }
     }
 
-    /// @param open loses the partitions that cannot be read
+    /// Polls once, and removes the partitions that cannot be read from `open`.
     private List<Received> poll(Consumer consumer, Set<TopicPartition> open) {
         try {
             return consumer.poll(Duration.ofMillis(200));
         } catch (Refused e) {
             if (e.code() == Errors.SASL_AUTHENTICATION_FAILED) throw e;
             var refused = new HashSet<>(open);
-            // Other refusals name no topic. A corrupt batch is fetched several times, so the others have come by then.
+            // Only an authorization error names its topics. Any other is blamed on all pending partitions: a corrupt
+            // batch is fetched several times, so the healthy ones have finished by then.
             if (e.getCause() instanceof TopicAuthorizationException denied) {
                 refused.removeIf(each -> !denied.unauthorizedTopics().contains(each.topic()));
             }

@@ -152,8 +152,8 @@ class BalancerSeedsTest {
             for (PlannedMove each : model.moves.subList(first, model.moves.size())) {
                 if (each.adding().isEmpty()) continue;
                 assertTrue(!left.contains(List.of(each.partition(), Set.copyOf(each.to())))
-                        || !each.reason().isEvening(), () -> "I83: moved back: " + each);
-                if (each.reason().isEvening()) left.add(List.of(each.partition(), Set.copyOf(each.from())));
+                        || !each.reason().balancesLoad(), () -> "I83: moved back: " + each);
+                if (each.reason().balancesLoad()) left.add(List.of(each.partition(), Set.copyOf(each.from())));
             }
         }
 

@@ -36,11 +36,12 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 
-/// Who may log in by SCRAM, and the rules of who may do what. A rule has the fields of `moldau acl ls -o json`.
+/// The API for SCRAM users and ACLs. An ACL, called a rule here, has the fields of `moldau acl ls -o json`.
 final class AccessApi {
-    /// As `moldau user add` has it.
+    /// The SCRAM iteration count of a new user, the same as in `moldau user add`.
     private static final int ITERATIONS = 8_192;
-    /// Words of filters. A rule with one of them would remove more than itself.
+    /// Values that are valid only in ACL filters. They are refused, because deleting an ACL with such a value would
+    /// delete other ACLs too.
     private static final Set<String> VAGUE = Set.of("unknown", "any", "match");
 
     private final CallerClients cluster;
@@ -87,7 +88,8 @@ final class AccessApi {
         return Map.of("users", users, "rules", rules, "obeyed", areObeyed);
     }
 
-    /// A new password takes the place of the old one in every mechanism, or the old one would still let in.
+    /// Creates a user or changes its password. The password is replaced in all of the user's SCRAM mechanisms, because
+    /// the old one would otherwise stay valid.
     private void setUser(Call call) throws IOException {
         Given given = Given.of(call.body());
         String name = given.text("name");

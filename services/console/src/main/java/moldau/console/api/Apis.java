@@ -5,9 +5,10 @@ import java.util.Map;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
 
-/// All that a console answers about its cluster.
+/// Assembles all routes of the console's JSON API.
 public final class Apis {
-    /// When one of these succeeds, its one entry in the audit log is the broker's. Any other change gets the console's.
+    /// Routes whose successful requests are audited by the broker alone. For any other change, the console writes the
+    /// audit entry.
     private static final List<String> AUDITED_BY_BROKERS = List.of(
             "/api/deleted-topics/purge", "/api/deleted-topics/undelete", "/api/groups/{group}/delete",
             "/api/groups/{group}/reset", "/api/groups/{group}/settings", "/api/mirrors/change", "/api/moves",
@@ -17,9 +18,9 @@ public final class Apis {
 
     private Apis() {}
 
-    /// @param release of this software, as people are told it
-    /// @param pages beside the usual ones, such as `analytics`
-    /// @param pulse of the node that has this console, as `memory` is
+    /// @param release the Moldau version to display
+    /// @param pages the optional pages to show, such as `analytics`
+    /// @param pulse the live traffic figures of the node that runs this console
     public static Routes of(CallerClients cluster, String release, List<String> pages, Pulse pulse, NodeMemory memory) {
         return of(cluster, release, pages, pulse, memory, Map.of());
     }

@@ -25,7 +25,7 @@ final class ChartApi {
     /// A chart is never further behind the end of its topic than this; older records are skipped, and it says so.
     private static final long BACKLOG_RECORDS_MAX = 1_000_000;
     private static final long BACKLOG_BYTES_MAX = 512L << 20;
-    /// Of each second, so that a chart takes at most half a core from the broker.
+    /// How much of each second a chart spends reading, so that it takes at most half a core from the broker.
     private static final Duration WORK = Duration.ofMillis(500);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final int NAMES_MAX = 100;
@@ -53,7 +53,8 @@ final class ChartApi {
                 var search = new RecordSearch(cluster.schemas(), reader, terms);
                 var reading = new Reading(reader, partitions, search, tally);
                 reading.begin();
-                // One poll shows whether this user may read the topic, while a refusal can still be the answer.
+                // Poll once before the first event, so that an authorization failure can still become the response's
+                // status.
                 reading.read(Duration.ofMillis(100));
                 while (true) {
                     sink.send("chart", PlainJson.write(reading.shown()));
@@ -85,14 +86,15 @@ final class ChartApi {
         return name.isEmpty() ? null : FieldPath.of(name);
     }
 
-    /// What one page has read.
+    /// Consumes the topic for one open chart, and adds the records to its tally.
     private final class Reading {
         private final RecordReader reader;
         private final Consumer consumer;
         private final List<TopicPartition> partitions;
         private final RecordSearch search;
         private final ChartTally tally;
-        /// Partitions whose oldest records were skipped. The first record of each tells from when on all is read.
+        /// Partitions whose oldest records were skipped. The chart is complete only after the timestamp of the first
+        /// record that is read from each.
         private final Set<Integer> shortened = new HashSet<>();
         private final Set<String> names = new HashSet<>();
         private long records;
@@ -130,7 +132,7 @@ final class ChartApi {
                 reader.poll(Duration.ofNanos(left), this::take);
                 tally.advance(System.currentTimeMillis());
             }
-            // Until every partition has answered, the last figure stands.
+            // Keep the previous backlog until the lag of every partition is known.
             Set<TopicPartition> assigned = consumer.assignment();
             if (assigned.stream().allMatch(each -> consumer.lag(each) >= 0)) {
                 backlog = assigned.stream().mapToLong(consumer::lag).sum();

@@ -16,13 +16,13 @@ import moldau.registry.record.RecordFields;
 final class ChartTally {
     static final int STEPS = 60;
     static final int GROUPS_MAX = 1_000;
-    /// As many as the console has colours that can be told apart.
+    /// The number of groups that get their own line, which is the number of the console's distinguishable colours.
     private static final int GROUPS_SHOWN = 5;
     private static final int LABEL_CHARS_MAX = 200;
 
     enum Measure { COUNT, SUM, AVERAGE }
 
-    /// Rings by step number.
+    /// One line of the chart: counts and sums in ring buffers that are indexed by time step.
     private static final class Series {
         private final long[] counts = new long[STEPS];
         private final double[] sums = new double[STEPS];
@@ -58,8 +58,8 @@ final class ChartTally {
     private long withoutNumber;
     private long outsideWindow;
 
-    /// @param field null to count
-    /// @param by null for one line
+    /// @param field the field to sum or average; null to count records
+    /// @param by the field to group by; null for a single line
     ChartTally(Measure measure, FieldPath field, FieldPath by, long spanMs, long nowMs) {
         this.measure = measure;
         this.field = field;

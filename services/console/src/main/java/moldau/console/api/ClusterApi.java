@@ -30,19 +30,19 @@ import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// The cluster as a whole: its nodes and disks, who votes, which copies are missing, its settings;
-/// and the few facts that every page shows.
+/// The API for the cluster as a whole: nodes, disks, the controller quorum, under-replicated partitions, broker
+/// settings, and the summary that every page shows.
 final class ClusterApi {
-    /// A page lists no more of the partitions that miss a copy.
+    /// The maximum number of under-replicated partitions that a page lists.
     private static final int MISSING_MAX = 200;
     private static final int WARNINGS_MAX = 20;
     /// A group that is further behind counts as lagging.
     private static final long LATE_MS = 60_000;
     private static final long NODES_EVERY_MS = 3_000;
-    /// Voters fetch twice a second.
+    /// A voter that has not fetched for this long counts as down. Healthy voters fetch twice a second.
     private static final long SILENT_MS = 5_000;
 
-    /// What one broker has to do, and room for.
+    /// One broker's numbers of leaders, replicas and out-of-sync replicas, and its disk usage.
     private record Share(int leads, int replicas, int missing, long usedBytes, long totalBytes) {}
 
     private final CallerClients cluster;
@@ -50,17 +50,17 @@ final class ClusterApi {
     private final String release;
     private final List<String> pages;
     private final NodeMemory memory;
-    private final Kept<Map<Integer, Share>> shares;
-    private final Kept<List<Integer>> silentVoters = new Kept<>(NODES_EVERY_MS, _ -> silentVoters());
+    private final CachedView<Map<Integer, Share>> shares;
+    private final CachedView<List<Integer>> silentVoters = new CachedView<>(NODES_EVERY_MS, _ -> silentVoters());
 
-    /// @param pages that this console has beside the usual ones
+    /// @param pages the optional pages that this console shows
     ClusterApi(CallerClients cluster, Views views, String release, List<String> pages, NodeMemory memory) {
         this.cluster = cluster;
         this.views = views;
         this.release = release;
         this.pages = pages;
         this.memory = memory;
-        this.shares = new Kept<>(NODES_EVERY_MS, _ -> shares(views.topics(), true));
+        this.shares = new CachedView<>(NODES_EVERY_MS, _ -> shares(views.topics(), true));
     }
 
     void answerOn(Routes routes) {
@@ -88,7 +88,7 @@ final class ClusterApi {
         int named = count;
         float[] traffic = topics.traffic().trend(topics.traffic().rates().keySet());
         var down = new TreeSet<>(Objects.requireNonNullElse(silentVoters.soon(), List.<Integer>of()));
-        // A broker that is up speaks for its node.
+        // A node whose broker is up does not count as down, even if its quorum voter is silent.
         topics.brokers().forEach(down::remove);
         topics.away().forEach(each -> down.add(each.brokerId()));
         topics.brokers().stream().filter(outage::isDown).forEach(down::add);
@@ -148,7 +148,8 @@ final class ClusterApi {
         });
     }
 
-    /// Of groups only those that who asks may see, and that have not caught up since the node looked.
+    /// Writes the node's warnings. A warning about a group is included only if the caller may see the group, and the
+    /// group has not caught up since the node's last check.
     ///
     /// @param showsNode whether the caller may see the other warnings, which name directories and listeners
     private void warnings(JsonGenerator json, GroupView groups, boolean showsNode) {
@@ -229,7 +230,7 @@ final class ClusterApi {
         });
     }
 
-    /// Null where only controllers may be asked, and while there is no active controller.
+    /// Describes the controller quorum. Returns null if the request is refused, or if there is no active controller.
     private Quorum.Status quorum() {
         if (views.outage().hasNoController()) return null;
         try {
@@ -246,7 +247,8 @@ final class ClusterApi {
                 .map(DescribeQuorumResponse.ReplicaState::replicaId).toList();
     }
 
-    /// By the leader's clock, whose own entry tells its time.
+    /// Whether a voter has stopped fetching. The newest fetch timestamp, which is the leader's own, serves as the
+    /// current time, so only the leader's clock is used.
     private static boolean isSilent(DescribeQuorumResponse.ReplicaState voter, DescribeQuorumResponse.Partition all) {
         long newest = all.currentVoters().stream()
                 .mapToLong(DescribeQuorumResponse.ReplicaState::lastFetchTimestamp).max().orElse(0);
@@ -343,7 +345,7 @@ final class ClusterApi {
         });
     }
 
-    /// None where one may not know them.
+    /// Returns a broker's settings, or an empty list if the caller is not authorized to read them.
     private List<DescribeConfigsResponse.Config> configs(String broker) {
         try {
             return cluster.quickAdmin().configs(Admin.BROKER, broker, null);

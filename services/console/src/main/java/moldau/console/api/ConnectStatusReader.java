@@ -34,7 +34,7 @@ final class ConnectStatusReader {
         this.deadlineNanos = deadlineNanos;
     }
 
-    /// Blocks.
+    /// Reads the statuses from `partitions`. Blocks until all are read or `time` has passed.
     static Read read(CallerClients cluster, ServiceMemory memory, List<TopicPartition> partitions, Duration time) {
         // A fetch that waits at the end of one partition would hold up the next range.
         try (RecordReader reader = cluster.lookupReader(memory, Map.of("fetch.max.wait.ms", "10"))) {

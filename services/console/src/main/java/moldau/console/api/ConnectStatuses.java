@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.registry.json.PlainJson;
 
-/// What the records of a Kafka Connect status topic add up to. Whoever may write to a topic can fill it with anything,
-/// so the memory of these statuses is limited. This class does no I/O.
+/// The current state of connectors and tasks, built from the records of a Kafka Connect status topic. Any producer can
+/// fill that topic with anything, so the memory used here is limited. This class does no I/O.
 final class ConnectStatuses {
     private static final Pattern CONNECTOR = Pattern.compile("(?s)status-connector-(.+)");
     private static final Pattern TASK = Pattern.compile("(?s)status-task-(.+)-(\\d{1,9})");
@@ -50,7 +50,7 @@ final class ConnectStatuses {
     private long unreadable;
     private boolean isFull;
 
-    /// Takes a record that is newer than those before it.
+    /// Applies a status record, which must be newer than all that were added before.
     void add(byte[] key, byte[] value) {
         String name = key == null || key.length > KEY_BYTES_MAX ? "" : new String(key, UTF_8);
         boolean isOfTopic = TOPIC.matcher(name).matches();
@@ -69,7 +69,7 @@ final class ConnectStatuses {
                 && status(value) instanceof Status status && status.state.equals("RESTARTING");
     }
 
-    /// Takes what an earlier part of the topic adds up to.
+    /// Merges in the statuses that were read from an earlier offset range of the topic.
     void addEarlier(ConnectStatuses earlier) {
         earlier.byKey.forEach((key, status) -> {
             if (!byKey.containsKey(key) || byKey.get(key).isOutdatedBy(status)) put(key, status);

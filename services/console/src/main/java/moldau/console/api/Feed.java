@@ -4,7 +4,7 @@ import java.io.IOException;
 import moldau.http.Call;
 import moldau.http.Events;
 
-/// What a page is sent for as long as it is looked at: the new records of a topic, or a chart.
+/// A source of live updates for a visible page: the new records of a topic, or a chart.
 @FunctionalInterface
 interface Feed {
     /// Takes the events of one feed. Both methods throw when the page is gone, which ends the feed.
@@ -12,7 +12,7 @@ interface Feed {
         /// @param json one line
         void send(String kind, String json) throws IOException;
 
-        /// Says that the feed works and has nothing to tell.
+        /// Sends a heartbeat: the feed is alive but has no event.
         void beat() throws IOException;
     }
 

@@ -24,7 +24,7 @@ import moldau.http.Routes;
 /// Each caller has its own routes, so nobody reaches another user's stream.
 final class FeedApi {
     private static final String OF_FEED = "/api/stream/{stream}/{feed}";
-    /// Tells a page that its stream has ended, and not that its feed was refused.
+    /// The HTTP status that tells a page that its stream has ended, as opposed to its feed being refused.
     private static final int GONE = 410;
 
     @FunctionalInterface

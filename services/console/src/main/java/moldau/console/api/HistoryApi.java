@@ -21,10 +21,10 @@ import moldau.status.Moments;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// What the node remembers, for callers with `Describe` on the cluster, about the topics and groups that they may see.
+/// The metric history, for callers with `Describe` on the cluster, limited to the topics and groups that they may see.
 ///
 /// ```text
-///   GET /api/history?last=3600000&topic=orders    how it went with the node, a topic or a group
+///   GET /api/history?last=3600000&topic=orders    the time series of the node, a topic or a group
 ///   GET /api/history/all?from=MS&to=MS            the failovers and the busiest topics and groups of a span
 /// ```
 final class HistoryApi {
@@ -32,13 +32,13 @@ final class HistoryApi {
     private static final int ROWS_MAX = 100;
     private static final long HOUR_MS = 3_600_000;
     private static final long YEAR_3000_MS = 32_503_680_000_000L;
-    /// As many digits as are kept.
+    /// Values are rounded to the precision with which the history stores them.
     private static final MathContext DIGITS = new MathContext(4);
 
     private record Asked(long fromMs, long toMs, long nowMs) {
         static Asked of(Call call) {
             long nowMs = System.currentTimeMillis();
-            // The step that has begun has no sample yet.
+            // By default the range ends before the current sampling interval, which has no sample yet.
             long toMs = call.number("to", nowMs - nowMs % NodeHistory.STEP_MS, 1, YEAR_3000_MS);
             long lastMs = call.number("last", HOUR_MS, 1, NodeHistory.KEPT_MS);
             long fromMs = call.number("from", Math.max(0, toMs - lastMs), Math.max(0, toMs - NodeHistory.KEPT_MS),
@@ -121,7 +121,7 @@ final class HistoryApi {
     }
 
     private void failovers(JsonGenerator json, Asked asked) {
-        // A span that ends with the latest sample also has what has happened since.
+        // If the range ends at the latest sample, also include the failovers since that sample.
         long toMs = asked.nowMs - asked.toMs < NodeHistory.STEP_MS ? Long.MAX_VALUE : asked.toMs;
         json.writeArrayPropertyStart("failovers");
         for (var each : memory.failovers().get()) {

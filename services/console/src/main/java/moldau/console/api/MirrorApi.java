@@ -19,7 +19,7 @@ import moldau.wire.mirror.MirrorPhase;
 
 /// Shows mirrors, and pauses, resumes, promotes and fails them over.
 final class MirrorApi {
-    /// Those that need attention come first.
+    /// The maximum number of topics listed per mirror. Topics with problems or lag come first.
     private static final int TOPICS_MAX = 200;
     private static final Map<String, MirrorPhase> ACTIONS = Map.of(
             "pause", MirrorPhase.PAUSED, "resume", MirrorPhase.RUNNING, "promote", MirrorPhase.PROMOTING,

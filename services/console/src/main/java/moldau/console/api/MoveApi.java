@@ -38,8 +38,8 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Replicas on their way to other brokers: the plans of `moldau balance` and `moldau broker drain`, single
-/// partitions, how far they have come, and calling them off.
+/// The API for partition reassignments. It previews and runs the plans of `moldau balance` and `moldau broker drain`
+/// and moves of single partitions, reports their progress, and cancels them.
 final class MoveApi {
     private static final Logger LOG = LoggerFactory.getLogger(MoveApi.class);
     private static final int SHOWN_MAX = 100;
@@ -75,7 +75,7 @@ final class MoveApi {
         var rows = new ArrayList<Map<String, Object>>();
         moving.forEach((partition, move) -> {
             if (rows.size() == SHOWN_MAX) return;
-            // A broker that has not begun the log has none of it; the whole is known only from one that had it.
+            // A new replica that has no log yet has copied 0 bytes. The total size is known only from the old replicas.
             var has = new HashMap<>(sizes.getOrDefault(partition, Map.of()));
             long copied = 0;
             for (int each : move.addingReplicas()) copied += has.getOrDefault(each, 0L);

@@ -8,13 +8,13 @@ import moldau.status.QuorumState;
 import moldau.status.Warning;
 import moldau.wire.message.BrokerHeartbeatResponse.Failover;
 
-/// What the node that has a console knows from watching all the time.
+/// The state that the console gets directly from its own node, which monitors the cluster continuously.
 ///
-/// @param history null where the console is not part of a node
-/// @param warnings those that held when it last looked, the gravest first
-/// @param quorum asks no other node; returns null if the quorum is not known
+/// @param history null if the console is not part of a node
+/// @param warnings the warnings of the node's last check, the most severe first
+/// @param quorum the node's local view of the quorum; returns null if that is not known
 /// @param balancer what the balancer does; returns null until the node has surveyed the cluster
-/// @param failovers the latest, the newest first
+/// @param failovers the recent failovers, the newest first
 public record NodeMemory(
         int node, NodeHistory history, Supplier<List<Warning>> warnings, Supplier<QuorumState> quorum,
         Supplier<BalanceStatus> balancer, Supplier<List<Failover>> failovers) {

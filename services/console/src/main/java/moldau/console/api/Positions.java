@@ -31,7 +31,7 @@ final class Positions {
                 .collect(Collectors.joining(","));
     }
 
-    /// @param text empty for none
+    /// Parses offsets such as `0:1200,1:993`. An empty text gives an empty map.
     private static Map<TopicPartition, Long> byPartition(String topic, String text) {
         var offsets = new TreeMap<TopicPartition, Long>();
         if (text.isEmpty()) return offsets;

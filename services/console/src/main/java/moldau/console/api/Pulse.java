@@ -17,11 +17,12 @@ import moldau.http.Routes;
 import moldau.status.Moments;
 import tools.jackson.core.JsonGenerator;
 
-/// How busy this node is, for the first page of its console: `GET /api/pulse`. Rates are worked out between the
-/// looks of whoever watches, and are told for the last two minutes. A console that is not part of a node has none.
+/// Serves `GET /api/pulse`: this node's throughput and latency, for the console's home page. Rates are computed between
+/// successive requests, and the last two minutes are returned. A console that is not part of a node has no such
+/// figures.
 public final class Pulse {
     private static final long STEP_NANOS = 2_000_000_000L;
-    /// Nobody looked for so long: what was before says nothing of now.
+    /// After this long without a request, the collected rates are discarded as stale.
     private static final long PAUSE_NANOS = 30_000_000_000L;
 
     private final Supplier<Readings> source;
@@ -36,8 +37,8 @@ public final class Pulse {
 
     private record Rates(double records, double bytesIn, double bytesOut) {}
 
-    /// @param source what the node counts; null if there is no node
-    /// @param node its number
+    /// @param source the node's metrics; null if the console is not part of a node
+    /// @param node the node's id
     public Pulse(Supplier<Readings> source, int node) {
         this.source = source;
         this.node = node;
@@ -65,7 +66,7 @@ public final class Pulse {
         });
     }
 
-    /// What 99 of 100 do not exceed; -1 if none came lately.
+    /// Returns the 99th percentile in milliseconds, or -1 if there were no recent requests.
     private static double milliseconds(Spread times) {
         return times.count() == 0 ? -1 : Math.round(times.quantile(0.99) / 1e4) / 1e2;
     }
@@ -89,7 +90,8 @@ public final class Pulse {
             double seconds = (now - last.atNanos) / 1e9;
             var mean = new Rates((totals.records - last.records) / seconds,
                     (totals.bytesIn - last.bytesIn) / seconds, (totals.bytesOut - last.bytesOut) / seconds);
-            // A late look stands for all the moments since the one before, or the chart's times would be wrong.
+            // Fill every time step since the previous request with the mean rate, or the chart's time axis would be
+            // wrong.
             for (long step = last.atNanos / STEP_NANOS; step < now / STEP_NANOS; step++) moments.add(mean);
             while (moments.size() > Moments.COUNT) moments.remove();
         }

@@ -25,7 +25,7 @@ record QueueFacts(Map<TopicPartition, ShareGroups.Standing> partitions, long del
     private static final String TOPIC = "errors.deadletterqueue.topic.name";
     private static final long UNKNOWN = -1;
 
-    /// Blocks.
+    /// Requests the group's settings and offsets from the cluster. Blocks.
     static QueueFacts of(Admin admin, String group) {
         var settings = new HashMap<String, String>();
         for (var each : admin.configs(Admin.GROUP, List.of(group), List.of(LIMIT, LOCK, TOPIC))

@@ -4,8 +4,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import moldau.http.Refusal;
 
-/// How many pages read records at once, whoever asks. The others wait for their turn, so that searches leave the
-/// broker its cores, and do not refuse each other for lack of memory.
+/// Limits how many console requests read records at once, across all users. Further requests wait, so that searches
+/// leave CPU for the broker and do not make each other fail for lack of memory.
 final class ReadBudget {
     private static final long HEAP = Runtime.getRuntime().maxMemory();
     static final ReadBudget SEARCHES = new ReadBudget(Math.clamp(HEAP / (120 << 20), 1, 8), "searches are running");
@@ -13,10 +13,10 @@ final class ReadBudget {
             new ReadBudget(Math.clamp(HEAP / (16 << 20), 2, 64), "pages are following a topic");
     static final ReadBudget SCANS =
             new ReadBudget(Math.clamp(HEAP / (40 << 20), 2, 64), "charts and exports are running");
-    /// Longer than a search takes.
+    /// How long a request waits for a permit. This is longer than a search takes.
     private static final int WAIT_SECONDS = 8;
 
-    /// Gives the place back.
+    /// A held permit. Closing releases it.
     interface Turn extends AutoCloseable {
         @Override
         void close();

@@ -34,14 +34,16 @@ import moldau.wire.Errors;
 import moldau.wire.batch.Header;
 import moldau.wire.message.MetadataResponse;
 
-/// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
+/// The API for a topic's records: searching backwards from the end or from a time, following new records, exporting and
+/// producing.
 final class RecordApi {
     private static final int COUNT_MAX = 1_000;
     private static final int MOMENTS = 90;
     private static final int MISSING_NAMED_MAX = 5;
-    /// A consumer fetches ahead. At the end of a partition, the broker would hold that fetch and the search behind it.
+    /// Searches use a short fetch wait. The consumer prefetches, and at the end of a partition the broker would delay
+    /// that fetch, and with it the search's next one.
     private static final Map<String, String> OF_SEARCH = Map.of("fetch.max.wait.ms", "10");
-    /// An export reads one partition after the other, and would wait like that at the end of each.
+    /// Exports use a short fetch wait too, because they read the partitions in turn and would wait at the end of each.
     private static final Map<String, String> OF_EXPORT =
             Map.of("fetch.max.wait.ms", "10", "isolation.level", "read_committed");
     /// A page that follows a topic notices added partitions within this time.
@@ -109,20 +111,22 @@ final class RecordApi {
         long stretch = call.number("stretch", 0, 0, Integer.MAX_VALUE);
         Positions.Asked asked = Positions.Asked.of(call);
         try (Charge charge = call.memory().open(Use.PAGES)) {
-            Backwards.Found found;
+            BackwardSearch.Found found;
             Map<String, Object> more;
             try (var _ = ReadBudget.SEARCHES.enter()) {
                 try (RecordReader reader = cluster.reader(call.memory(), OF_SEARCH)) {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call, asked.next());
-                    found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read(stretch);
+                    found = new BackwardSearch(cluster, reader, before, search, new RecordPage(count, charge))
+                            .read(stretch);
                     more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
                             "leftOut", search.leftOut(), "undecoded", search.undecoded(),
                             "missing", missing(call, before.keySet()));
                 }
                 more.put("outcomes", RecordOutcomes.of(cluster, call.memory(), found.transactional()));
             }
-            // A browser that reads slowly holds only its page.
+            // The consumer and the search permit are released by now, so a slow browser holds only the memory of its
+            // results.
             tell(call, found, more);
         }
     }
@@ -131,7 +135,7 @@ final class RecordApi {
         return new RecordSearch(cluster.schemas(), reader, RecordSearch.Terms.of(call));
     }
 
-    private static void tell(Call call, Backwards.Found found, Map<String, Object> more) throws IOException {
+    private static void tell(Call call, BackwardSearch.Found found, Map<String, Object> more) throws IOException {
         call.json(json -> {
             json.writeStartObject();
             json.writeArrayPropertyStart("records");
@@ -141,7 +145,8 @@ final class RecordApi {
             json.writeNumberProperty("covered", found.covered());
             json.writeNumberProperty("left", found.left());
             json.writeNumberProperty("stretch", found.stretch());
-            // A search that has come to the topic's start tells that instead, so an empty page can say why it is empty.
+            // A search that has reached the topic's start sends `start` instead of `next`, so an empty page can say why
+            // it is empty.
             json.writeStringProperty(found.isAll() ? "start" : "next", Positions.text(found.next()));
             more.forEach((name, value) -> PlainJson.write(json.writeName(name), value));
             json.writeEndObject();
@@ -173,7 +178,7 @@ final class RecordApi {
         return partitions(call).getFirst();
     }
 
-    /// For the transactional records at `of`, which a page has got earlier.
+    /// Responds with the transaction outcome of the records whose positions are in the parameter `of`.
     private void outcomes(Call call) throws IOException {
         var readable = new HashSet<>(partitions(call));
         List<RecordOutcomes.Position> records = Positions.list(call.part("topic"), call.query("of", "")).stream()
@@ -184,8 +189,8 @@ final class RecordApi {
         }
     }
 
-    /// What a search has found between the place `from`, or else the topic's start, and the place where it began. With
-    /// `dry=true`, the answer only says what the file would lack.
+    /// Exports the matching records as CSV, from the offsets `from` (by default the topic's start) up to the offsets at
+    /// which the search began. With `dry=true`, the response only says what the file would lack.
     private void export(Call call) throws IOException {
         call.audit().reads();
         Positions.Asked asked = Positions.Asked.of(call);
@@ -203,11 +208,13 @@ final class RecordApi {
         }
     }
 
-    /// Where the search begins: at a place an earlier one came to, at an offset, at a time, or at the end.
+    /// Returns the exclusive end offsets from which the search goes backwards: where the previous request stopped, a
+    /// given offset, a given time, or the end of the log.
     private Map<TopicPartition, Long> before(Call call, Map<TopicPartition, Long> next) {
         List<TopicPartition> partitions = partitions(call);
         if (!next.isEmpty()) {
-            // Waiting for a leader that has gone since would keep all other searches from their turn.
+            // Drop partitions that have lost their leader meanwhile. Waiting for them would hold a permit that other
+            // searches need.
             var readable = new TreeMap<>(next);
             readable.keySet().retainAll(new HashSet<>(partitions));
             return readable;
@@ -221,14 +228,15 @@ final class RecordApi {
         long at = call.number("at", -1, 0, Long.MAX_VALUE);
         if (at < 0) return ends;
         var before = new TreeMap<>(ends);
-        // The first record after that time is behind the newest one wanted.
+        // The offset of the first record after that time is the exclusive end of the search.
         cluster.admin().offsets(partitions, at + 1).forEach((each, later) -> {
             if (later >= 0) before.put(each, later);
         });
         return before;
     }
 
-    /// New records about once a second: those from the offsets in `from`, and in other partitions those from now on.
+    /// Returns a feed that sends new records about once a second. It starts at the offsets in `from`, and at the end of
+    /// all other partitions.
     private Feed news(Call call) throws IOException {
         call.audit().reads();
         List<TopicPartition> partitions = partitions(call);
@@ -263,8 +271,8 @@ final class RecordApi {
         };
     }
 
-    /// How many records came when, over the topic's whole life: from its index of times, so that no
-    /// record is read but the first ones.
+    /// Responds with a histogram of the topic's records over time. It is built from offset lookups by timestamp,
+    /// without consuming the topic.
     private void life(Call call) throws IOException {
         List<TopicPartition> partitions = partitions(call);
         Admin admin = cluster.admin();
@@ -279,7 +287,7 @@ final class RecordApi {
         Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         Map<TopicPartition, Long> at = admin.offsets(partitions, Admin.EARLIEST);
         for (int i = 0; i < MOMENTS && !at.equals(ends); i++) {
-            // The last moment also takes the records whose timestamps lie in the future.
+            // The last bucket also counts the records whose timestamps lie in the future.
             Map<TopicPartition, Long> next =
                     i == MOMENTS - 1 ? ends : admin.offsets(partitions, begin + (i + 1) * step);
             for (TopicPartition each : partitions) {
@@ -330,7 +338,7 @@ final class RecordApi {
                 .map(each -> Header.of(each.getKey(), bytes(each.getValue()))).toList();
     }
 
-    /// The key or the value, by the subject in `keySchema` or `valueSchema` if there is one.
+    /// Encodes the key or the value with the subject named in `keySchema` or `valueSchema`, or else as UTF-8.
     private byte[] encoded(Given given, String part) {
         String text = given.text(part, null);
         String schema = given.text(part + "Schema", "");

@@ -26,11 +26,11 @@ import moldau.registry.record.RecordFields;
 final class RecordExport {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    /// The browser hears nothing until the columns are known.
+    /// The time limit of the first pass, which finds the columns. The browser gets no response until it ends.
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(60);
     /// Without it, Excel reads UTF-8 in the encoding of its language.
     private static final char BYTE_ORDER_MARK = '\ufeff';
-    /// The name of a column is kept, and copied into the header.
+    /// The memory charged per character of a column name, which is both stored and copied into the CSV header.
     private static final int NAME_CHAR_BYTES = 6;
 
     @FunctionalInterface
@@ -44,8 +44,8 @@ final class RecordExport {
     private final Map<TopicPartition, Long> to;
     private final List<String> gaps = new ArrayList<>();
 
-    /// @param source of committed records
-    /// @param to the offsets behind the last records
+    /// @param source a reader with `isolation.level=read_committed`
+    /// @param to the exclusive end offsets
     /// @param missing a sentence about partitions that are not read; null if there are none
     RecordExport(RecordReader source, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to,
             String missing) {

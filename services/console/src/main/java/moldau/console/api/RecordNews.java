@@ -9,12 +9,13 @@ import moldau.http.RecordReader.Read;
 import moldau.http.ServiceMemory.Charge;
 import moldau.registry.json.PlainJson;
 
-/// The new records of one second, for a page that follows a topic. Those that find no room are counted.
+/// Collects one second's new records for a page that follows a topic. Records beyond the limits are only counted.
 final class RecordNews {
     private static final int RECORDS_MAX = 200;
-    /// Characters of JSON.
+    /// The size limit of one event, in characters of JSON.
     private static final int SIZE_MAX = 1 << 20;
-    /// A character is held in its record, in the event's text and in its bytes.
+    /// The memory charged per character, which is held three times: in the record's JSON, in the event's text, and
+    /// encoded.
     private static final int CHAR_BYTES = 8;
 
     private final RecordSearch search;

@@ -26,7 +26,7 @@ final class RecordOutcomes {
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final Duration POLL = Duration.ofMillis(50);
-    /// Reading this many offsets costs less than a new fetch behind them.
+    /// Gaps of up to this many offsets are read through, which is cheaper than a seek and a new fetch.
     private static final int GAP_MAX = 1_000;
 
     private final Map<String, String> outcomes = new TreeMap<>();
@@ -68,7 +68,8 @@ final class RecordOutcomes {
         return outcomes;
     }
 
-    /// The consumer also passes over records that retention has deleted, whatever became of their transactions.
+    /// Changes `aborted` to `unknown` for records below the log start offset. The consumer skips those too, whether or
+    /// not they were committed.
     private void forgetDeleted(Consumer consumer, Set<TopicPartition> partitions, Collection<Position> records) {
         if (!outcomes.containsValue("aborted")) return;
         Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);

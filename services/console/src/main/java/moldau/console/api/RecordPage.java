@@ -9,16 +9,16 @@ import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.http.ServiceMemory;
 
-/// The newest of the records that a search has found, as many as one answer holds by count and by size. Of the
-/// others it only knows where they are.
+/// The newest matches of a search, up to the count and size limits of one response. For matches that do not fit, it
+/// remembers only the offset at which to continue.
 final class RecordPage {
-    /// Characters of JSON.
+    /// The size limit of a page, in characters of JSON.
     private static final int SIZE_MAX = 4 << 20;
 
-    /// Where a record stands among the others.
+    /// A record's sort key.
     ///
-    /// @param turnMs decides which records the page takes. It never decreases with the offsets of a partition, as
-    ///        timestamps may, because the next page goes on from one offset in each partition.
+    /// @param turnMs the time that decides which records the page takes. Unlike a timestamp, it never decreases within
+    ///     a partition, because the next page continues from one offset per partition.
     record Rank(long turnMs, long timestampMs, long offset, TopicPartition partition, boolean isTransactional) {}
 
     private static final Comparator<Rank> NEWEST = Comparator.comparingLong(Rank::turnMs)
@@ -32,7 +32,7 @@ final class RecordPage {
     private Rank newestLeft;
     private long size;
 
-    /// @param charge pays for the page, which is shorter while memory is short
+    /// @param charge accounts for the page's memory; the page holds fewer records while memory is short
     RecordPage(int countMax, ServiceMemory.Charge charge) {
         this.charge = charge;
         this.countMax = countMax;
@@ -43,7 +43,7 @@ final class RecordPage {
         return shown.size() < countMax || NEWEST.compare(rank, shown.lastKey()) < 0;
     }
 
-    /// @param json asked only if the record has room
+    /// @param json renders the record; called only if the record fits into the page
     void offer(Rank rank, Supplier<String> json) {
         if (!hasRoomFor(rank)) {
             leave(rank);
@@ -85,7 +85,7 @@ final class RecordPage {
                 .map(each -> new RecordOutcomes.Position(each.partition, each.offset)).toList();
     }
 
-    /// The offset behind the last record that found no room, by partition.
+    /// Returns, per partition, the offset after the last matching record that did not fit into the page.
     Map<TopicPartition, Long> leftOver() {
         return leftOver;
     }

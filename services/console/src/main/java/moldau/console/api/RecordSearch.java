@@ -16,9 +16,9 @@ import moldau.registry.record.Where;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
 
-/// What one page looks for, among records as they are shown to it: decoded. For one thread.
+/// Decodes records and matches them against the filter of one search. Not thread-safe.
 final class RecordSearch {
-    /// What a request asks for.
+    /// A request's filter condition, and the formats in which keys and values are decoded.
     record Terms(String where, ReadAs keyAs, ReadAs valueAs) {
         static Terms of(Call call) {
             return new Terms(call.query("where", ""), ReadAs.of(call.query("keyAs", "auto")),
@@ -30,7 +30,7 @@ final class RecordSearch {
     private final RecordDecoder decoder;
     private final LatestSchemas latest;
     private final Where wanted;
-    /// Whether all are wanted, so that none has to be decoded to know it.
+    /// Whether the filter is empty, so that records match without being decoded.
     private final boolean wantsAll;
     /// Why a record could not be decoded; null if the registry has always answered.
     private RegistryError unanswered;
@@ -39,7 +39,7 @@ final class RecordSearch {
     private long tooLargeCount;
     private String firstTooLarge;
 
-    /// @param reader pays for what is made of its records
+    /// @param reader is charged for the memory that decoding its records takes
     RecordSearch(RegistryClient schemas, RecordReader reader, Terms terms) {
         this.reader = reader;
         wanted = Where.parse(terms.where);
@@ -48,8 +48,8 @@ final class RecordSearch {
         latest = LatestSchemas.current(schemas);
     }
 
-    /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so. One that is too large
-    /// is not searched, and [#leftOut] says so.
+    /// Whether a record matches the filter. If its schema is unavailable, it is matched undecoded, which [#remarks]
+    /// reports. A record that is too large is not searched, which [#leftOut] reports.
     boolean wants(Read read) {
         try {
             return wantsAll || wanted.matches(fields(read.whole()));
@@ -64,9 +64,10 @@ final class RecordSearch {
         if (tooLargeCount++ == 0) firstTooLarge = "partition " + record.partition() + ", offset " + record.offset();
     }
 
-    /// The decoded record, for figures and files, which would look right without its fields; null if it is not wanted.
+    /// Returns the decoded record, or null if it does not match the filter. Unlike [#wants], this fails without the
+    /// schema, because a chart or an export would otherwise be silently wrong.
     ///
-    /// @throws RegistryError if the registry does not give the record's schema
+    /// @throws RegistryError if the registry does not return the record's schema
     RecordFields found(Received record) {
         unanswered = null;
         RecordFields fields = fields(record);
@@ -78,7 +79,8 @@ final class RecordSearch {
     RecordFields fields(Received record) {
         Decoded key = decoder.key(record);
         Decoded value = decoder.valueBy(latest, record);
-        // A binary number as a key looks as if it named a schema, so a missing permission for keys is ignored.
+        // A binary number as a key can look like a schema id, so for keys only the registry's server errors count, and
+        // a missing permission is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
         Decoded failed = key instanceof Decoded.Undecodable && decoder.keyAs() != ReadAs.AUTO ? key : value;
@@ -120,7 +122,7 @@ final class RecordSearch {
         return remark == null ? null : Character.toUpperCase(remark.charAt(0)) + remark.substring(1) + ".";
     }
 
-    /// As JSON.
+    /// Returns the record as JSON for the page.
     String shown(Read read) {
         try {
             Received record = read.whole();

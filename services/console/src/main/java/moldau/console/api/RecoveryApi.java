@@ -50,7 +50,8 @@ public final class RecoveryApi {
                 .toList()));
     }
 
-    /// Only a deleted topic is named, so that a page that is out of date cannot purge one that is in use again.
+    /// Undeletes or purges a topic. Its id is looked up among the deleted topics only, so that a stale page cannot
+    /// purge a topic that is in use again.
     private void change(Call call, boolean isUndelete) throws IOException {
         String id = Given.of(call.body()).text("id");
         var trash = new TopicTrash(cluster.admin());

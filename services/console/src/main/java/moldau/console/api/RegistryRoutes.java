@@ -24,7 +24,7 @@ import moldau.registry.rest.RestRequest;
 import moldau.registry.rest.RestResponse;
 import moldau.registry.rule.RegistryError;
 
-/// Hands the paths of the schema registry's API on to it.
+/// Forwards the HTTP requests of the schema registry's API to the registry.
 public final class RegistryRoutes {
     /// These include the parts of Confluent's API that the registry lacks. Serializers go on after the registry's 404,
     /// but fail on the console's redirect to its login page.
@@ -38,14 +38,15 @@ public final class RegistryRoutes {
     private static final int READS_AT_ONCE = 32;
     private static final int BODY_BYTES_AT_ONCE = 4 * Call.BODY_BYTES_MAX;
     private static final int BODY_BYTES_LEAST = 32 << 10;
-    /// A response of this size is part of what every request costs, so serializers get their schemas in any case.
+    /// Responses up to this size are not charged to the memory budget, so serializers get their schemas even when it is
+    /// used up.
     private static final int SMALL_CHARS = 16 << 10;
     private static final int WAIT_SECONDS = 20;
 
-    /// The registry as whoever asks may use it.
+    /// Authenticates a request, and returns the registry with that caller's permissions.
     @FunctionalInterface
     public interface Door {
-        /// @throws Refusal if he is not let in
+        /// @throws Refusal if the caller is not admitted
         Registry enter(Call call) throws InterruptedException;
     }
 
@@ -57,14 +58,14 @@ public final class RegistryRoutes {
         this.door = door;
     }
 
-    /// Beside the pages of a console.
+    /// Adds the registry's routes to those of a console.
     public Routes answerOn(Routes routes) {
         each((method, path) -> routes.forPrograms(method, path, this::answer));
         return routes;
     }
 
-    /// For a listener of its own, which is asked under names that it cannot know. A page of any site could bring
-    /// such a name, so none may write.
+    /// Returns the routes for a dedicated registry listener. It must accept any host name, which a foreign web page
+    /// could exploit, so requests with an `Origin` header are refused.
     public Routes answerAlone() {
         var routes = new Routes();
         each((method, path) -> routes.open(method, path, call -> {
@@ -72,7 +73,7 @@ public final class RegistryRoutes {
                     "this address does not accept requests from web pages");
             answer(call);
         }));
-        // What scripts ask while they wait for a registry to start.
+        // Scripts poll this path while they wait for a registry to start.
         return routes.open("GET", "/", call -> call.json(json -> json.writeStartObject().writeEndObject()));
     }
 
@@ -88,7 +89,7 @@ public final class RegistryRoutes {
     private void answer(Call call) throws IOException, InterruptedException {
         audit(call);
         try {
-            // Only a caller who is let in can hold memory, however slowly the request is sent.
+            // Authenticate before reserving memory, so that unauthenticated callers cannot hold any by sending slowly.
             Registry registry = door.enter(call);
             boolean hasBody = call.method().equals("POST") || call.method().equals("PUT");
             Semaphore room = hasBody ? bodyBytes : reads;
@@ -117,7 +118,8 @@ public final class RegistryRoutes {
         }
     }
 
-    /// The store records the changes that succeed. What is left for the request's own entry is an attempt that fails.
+    /// Prepares the request's audit entry. A change gets this entry only if it fails, because the schema store audits
+    /// successful ones.
     private static void audit(Call call) {
         call.audit().through("registry");
         Matcher path = OF_SUBJECT.matcher(call.path());
@@ -138,7 +140,8 @@ public final class RegistryRoutes {
             call.json(response.type(), json -> PlainJson.write(json, response.items()));
         } else {
             try (Charge charge = call.memory().open(Use.PAGES)) {
-                // The text and its bytes wait for the caller. A schema that is stored is served whatever its size.
+                // The text and its bytes stay in memory until the caller has read them. The charge is capped, so that a
+                // stored schema of any size can be served.
                 if (response.body().length() > SMALL_CHARS) {
                     charge.add(Math.min(2L * response.body().length(), charge.limit() / 2));
                 }

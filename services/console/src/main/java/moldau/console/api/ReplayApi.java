@@ -32,7 +32,7 @@ import moldau.replay.ReplayRequest.Option;
 /// Both routes take `where`, `keyAs`, `valueAs`, `partition`, `offset`, `group`, `to`, `again`, `byKey` and `keepTime`.
 /// The sending one also takes the preview's `before` and `count`, so that it sends only what the user has seen.
 final class ReplayApi {
-    /// A page waits a minute for its response.
+    /// These time limits stay below the minute after which a page gives up on its request.
     private static final Duration PLANNING_MAX = Duration.ofSeconds(35);
     private static final Duration REQUEST_MAX = Duration.ofSeconds(45);
 

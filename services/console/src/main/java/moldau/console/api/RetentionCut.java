@@ -16,8 +16,9 @@ import moldau.status.Retention;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 
-/// What a change of settings lets retention delete at once. Logs lose whole segments, so it is the most that goes;
-/// bytes, and records that go by size, are reckoned as if all records of a partition were equally large.
+/// Estimates what retention would delete right after a change of settings. It is an upper bound, because logs delete
+/// only whole segments. Bytes, and the records deleted by size, are estimated as if all records of a partition had the
+/// same size.
 final class RetentionCut {
     private static final long UNKNOWN = -1;
     private static final String TIERED = "remote.storage.enable";
@@ -25,9 +26,9 @@ final class RetentionCut {
 
     private final Admin admin;
     private final Map<String, Retention.Rule> rules = new HashMap<>();
-    /// Brokers tell the size of what is on their disks only.
+    /// Whether each topic uses tiered storage. Its size is then unknown, because brokers report only local bytes.
     private final Map<String, Boolean> isTiered = new HashMap<>();
-    /// The first offset that stays, where something goes.
+    /// The first retained offset of each partition that would lose records.
     private final Map<TopicPartition, Long> stays = new HashMap<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private long records;
@@ -39,9 +40,9 @@ final class RetentionCut {
         this.admin = admin;
     }
 
-    /// Counts the topic in if the change lets it keep less.
+    /// Includes the topic in the estimate if the change lowers its retention.
     ///
-    /// @param changes values by the topic's keys; null where it is not known what comes instead
+    /// @param changes the new values by topic setting; a value is null if it is not known
     void consider(String topic, List<Config> configs, Map<String, String> changes) {
         var values = new HashMap<String, String>();
         for (Config each : configs) values.put(each.name(), each.value());
@@ -60,7 +61,7 @@ final class RetentionCut {
         return limit >= 0 && (than < 0 || limit < than);
     }
 
-    /// For the page; empty if all topics keep what they kept. Blocks.
+    /// Returns the estimate as JSON fields, or an empty map if no topic's retention is lowered. Blocks.
     Map<String, Object> reckon(Views views) {
         if (rules.isEmpty() && unknown == 0) return Map.of();
         ReplicaCensus census = ReplicaCensus.of(admin);
@@ -86,7 +87,7 @@ final class RetentionCut {
                 "topics", topics, "unread", unread(views, topics)));
     }
 
-    /// @param young the first record that is not too old; null if age does not count
+    /// @param young the first record within the new retention time; null if there is no time limit
     private void count(TopicPartition partition, long end, Admin.Position young, long size) {
         long start = starts.get(partition);
         long stay = young == null ? start : young.offset() < 0 ? end : Math.clamp(young.offset(), start, end);
@@ -110,7 +111,7 @@ final class RetentionCut {
         }
     }
 
-    /// How many of the records that go each group has still to read.
+    /// Returns, per group, how many of the records to be deleted it has not consumed yet.
     private Map<String, Long> unread(Views views, List<String> topics) {
         var unread = new TreeMap<String, Long>();
         if (topics.isEmpty()) return unread;

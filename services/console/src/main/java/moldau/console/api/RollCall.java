@@ -23,7 +23,7 @@ final class RollCall {
     /// A page waits this long for a broker of which nothing recent is known.
     private static final long WAIT_MS = 200;
     private static final long SILENT_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
-    /// After a longer pause, the last roll call says nothing about the present.
+    /// The results of the last pings are ignored once they are older than this.
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private enum Standing { UNKNOWN, PRESENT, SILENT }
@@ -42,7 +42,7 @@ final class RollCall {
         this.memory = memory;
     }
 
-    /// Blocks for a moment, at most once a second.
+    /// Pings the brokers, and returns which do not respond. May block briefly; the result is cached for a second.
     synchronized Outage outage() {
         if (last != null && System.nanoTime() - lastNanos < EVERY_NANOS) return last;
         boolean isRecent = last != null && System.nanoTime() - lastNanos < RECENT_NANOS;

@@ -18,18 +18,19 @@ import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.MetadataResponse;
 
-/// Changes of settings. With `"dry": true` the cluster only judges them, and the answer says what they would delete.
+/// The API for changing settings. With `"dry": true` the cluster only validates the change, and the response says which
+/// records it would delete.
 final class SettingApi {
-    /// Before a topic's key it makes that of the brokers' setting which topics fall back on.
+    /// The prefix that turns a topic's retention setting into the name of the broker's default for it.
     private static final String OF_BROKERS = "log.";
-    /// What brokers keep records by, in this order, if nothing says it in milliseconds.
+    /// The settings that brokers fall back on, in this order, if `log.retention.ms` is not set.
     private static final List<String> COARSE = List.of("log.retention.minutes", "log.retention.hours");
 
     private final CallerClients cluster;
     private final Views views;
     private final Runnable changed;
 
-    /// @param changed forgets what is remembered of topics
+    /// @param changed invalidates the cached views of topics
     SettingApi(CallerClients cluster, Views views, Runnable changed) {
         this.cluster = cluster;
         this.views = views;
@@ -65,7 +66,7 @@ final class SettingApi {
         SmallAnswer.send(call, cut.reckon(views));
     }
 
-    /// For all brokers, unless one is named.
+    /// Changes the settings of the named broker, or else the cluster-wide defaults.
     private void changeBrokers(Call call) throws IOException {
         Given given = Given.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
@@ -79,7 +80,7 @@ final class SettingApi {
         SmallAnswer.send(call, cut.reckon(views));
     }
 
-    /// Topics follow the brokers in what they do not say themselves.
+    /// Adds a change of broker defaults to the estimate, for every topic that does not override them.
     private void inherit(RetentionCut cut, String broker, Map<String, String> set) {
         Admin admin = cluster.admin();
         String asked = broker.isEmpty() ? anyBroker() : broker;
@@ -97,9 +98,9 @@ final class SettingApi {
         });
     }
 
-    /// The value after a change at one source; null if it is not known.
+    /// Returns a setting's value after a change at one config source, or null if it is not known.
     ///
-    /// @param value null to take it back
+    /// @param value null if the setting is deleted at that source
     private String after(Config config, byte source, String value) {
         String told = value != null ? value : Settings.below(config, source);
         if (told != null || !List.of("retention.ms", OF_BROKERS + "retention.ms").contains(config.name())) return told;

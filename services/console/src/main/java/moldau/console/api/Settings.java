@@ -52,13 +52,14 @@ final class Settings {
         };
     }
 
-    /// What counts when a source takes its value back; null if the sources after it do not say.
+    /// Returns the value that applies once the setting is deleted at `source`, or null if no source of lower precedence
+    /// has one.
     static String below(DescribeConfigsResponse.Config config, byte source) {
         return config.synonyms().stream().filter(each -> each.source() > source && each.value() != null).findFirst()
                 .map(each -> inUnitOf(config.name(), each.name(), each.value())).orElse(null);
     }
 
-    /// Milliseconds may fall back on a setting that counts hours or minutes.
+    /// Converts the value of the synonym `otherKey` from hours or minutes if `key` is in milliseconds.
     static String inUnitOf(String key, String otherKey, String value) {
         long unit = otherKey.endsWith(".hours") ? 3_600_000 : otherKey.endsWith(".minutes") ? 60_000 : 1;
         if (unit == 1 || !key.endsWith(".ms") || value == null) return value;
@@ -76,7 +77,7 @@ final class Settings {
         };
     }
 
-    /// `{"set": {"retention.ms": "1000"}}`; null gives the value back to whoever it came from before.
+    /// Applies a request such as `{"set": {"retention.ms": "1000"}}`. A null value deletes the override.
     static void change(Admin admin, byte type, String name, Given given) {
         var ops = new ArrayList<Admin.ConfigOp>();
         for (Map.Entry<String, String> each : given.texts("set").entrySet()) {

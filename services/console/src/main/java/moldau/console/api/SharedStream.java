@@ -65,7 +65,7 @@ final class SharedStream {
         if (running != null) running.isClosed = true;
     }
 
-    /// @param name null for a beat
+    /// @param name the event's name, or null to send a heartbeat
     private void write(String name, String json) throws IOException {
         writing.lock();
         try {

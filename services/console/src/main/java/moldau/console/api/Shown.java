@@ -20,16 +20,17 @@ import tools.jackson.core.json.JsonFactory;
 
 /// How a record is shown: decoded where it can be, as text where it is text, else in hexadecimal.
 final class Shown {
-    /// Of longer values a page gets the beginning, and is told so.
+    /// Longer keys and values are truncated for display, and marked as truncated.
     private static final int BYTES_MAX = 64 << 10;
     private static final HexFormat HEX = HexFormat.ofDelimiter(" ");
     private static final JsonFactory JSON = new JsonFactory();
 
     private Shown() {}
 
-    /// Offsets and timestamps can pass what a number of JavaScript holds, so they are texts. `at` may be rounded.
+    /// Renders a record as JSON. Offsets and timestamps are strings, because they can exceed the precision of
+    /// JavaScript's numbers; the numeric `at` may be rounded.
     ///
-    /// @param key null if there was nothing to decode; so is `value`
+    /// @param key null if there was nothing to decode, and likewise `value`
     static String json(Received record, boolean isTransactional, Decoded key, Decoded value) {
         var text = new StringWriter();
         try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -42,7 +43,7 @@ final class Shown {
         return text.toString();
     }
 
-    /// Only where a record stands, and its size.
+    /// Renders a placeholder for a record that is too large to show, with only its position, timestamp and size.
     static String tooLarge(Read read) {
         Received record = read.record();
         Map<String, Object> json = PlainJson.object("transactional", read.isTransactional() ? true : null,
@@ -54,7 +55,7 @@ final class Shown {
         return PlainJson.write(json);
     }
 
-    /// The most memory that [#json] takes for the text itself. A control character becomes six.
+    /// Returns the most memory that the text of [#json] takes. An escaped control character takes six characters.
     static long bytesNeeded(Received record) {
         long shown = Math.min(length(record.key()), BYTES_MAX) + Math.min(length(record.value()), BYTES_MAX);
         for (Header each : record.headers()) {
@@ -90,7 +91,7 @@ final class Shown {
         json.writeEndArray();
     }
 
-    /// `{"format": "AVRO", "id": 7}`, or `{"why": ...}` it stays as it is.
+    /// Writes how a key or value was decoded, as `{"format": "AVRO", "id": 7}`, or why it was not, as `{"why": ...}`.
     private static void how(JsonGenerator json, String name, Decoded decoded) {
         if (decoded == null) return;
         PlainJson.write(json.writeName(name), switch (decoded) {
@@ -100,7 +101,6 @@ final class Shown {
         });
     }
 
-    /// Null for none.
     private static byte[] copied(ByteBuffer value) {
         if (value == null) return null;
         byte[] bytes = new byte[value.remaining()];
@@ -112,7 +112,8 @@ final class Shown {
         return bytes == null ? 0 : bytes.length;
     }
 
-    /// `null`, a text, or `{"hex": "00 ff"}`; a cut one is `{"text" or "hex": ..., "of": length}`.
+    /// Writes bytes as `null`, a string, or `{"hex": "00 ff"}`. Truncated bytes become `{"text" or "hex": ..., "of":
+    /// length}`.
     private static void bytes(JsonGenerator json, String name, byte[] bytes, Decoded decoded) {
         if (bytes == null) {
             json.writeNullProperty(name);

@@ -6,7 +6,7 @@ import java.util.Map;
 import moldau.http.Call;
 import tools.jackson.core.JsonGenerator;
 
-/// An answer that is small enough to be built before it is written: of maps, lists, texts, flags and whole numbers.
+/// Sends a JSON response that is small enough to be built in memory, from maps, lists, strings, booleans and integers.
 final class SmallAnswer {
     private SmallAnswer() {}
 

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 final class StreamsTopics {
     private static final Pattern INTERNAL = Pattern.compile(
             "(.+-.+)-(?:changelog|repartition|subscription-(?:registration|response)(?:-\\d+)?-topic)");
-    /// Only Streams makes such a name, so it counts even after the application's group has expired.
+    /// Matches the names that Streams generates. Such a topic counts as internal even after the application's group has
+    /// expired.
     private static final Pattern GENERATED = Pattern.compile(
             ".+-(?:KSTREAM|KTABLE|COGROUPKSTREAM)-[A-Z-]+-\\d{10}(?:-[a-z-]+)?-(?:changelog|repartition|topic)");
 

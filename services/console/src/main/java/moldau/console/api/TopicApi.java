@@ -29,7 +29,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// Topics: the list of all, one with its partitions and settings, and what is done to them.
+/// The API that lists, describes, creates and deletes topics, and adds partitions.
 final class TopicApi {
     private static final List<String> KEEPING = List.of("cleanup.policy", "retention.ms");
     /// For figures that are not known.
@@ -39,14 +39,14 @@ final class TopicApi {
 
     private final CallerClients cluster;
     private final Views views;
-    private final Kept<Map<String, Map<String, String>>> keeping;
-    private final Kept<Map<TopicPartition, Long>> starts;
+    private final CachedView<Map<String, Map<String, String>>> keeping;
+    private final CachedView<Map<TopicPartition, Long>> starts;
 
     TopicApi(CallerClients cluster, Views views) {
         this.cluster = cluster;
         this.views = views;
-        this.keeping = new Kept<>(SETTINGS_EVERY_MS, _ -> keeping());
-        this.starts = new Kept<>(STARTS_EVERY_MS,
+        this.keeping = new CachedView<>(SETTINGS_EVERY_MS, _ -> keeping());
+        this.starts = new CachedView<>(STARTS_EVERY_MS,
                 _ -> LeaderOffsets.of(cluster.admin(), views.reachable(), Admin.EARLIEST));
     }
 
@@ -74,7 +74,7 @@ final class TopicApi {
             json.writeBooleanProperty("restricted", isRestricted);
             json.writeBooleanProperty("readersKnown", groups != null);
             json.writeArrayPropertyStart("quiet");
-            // The trend of each topic that has none of its own.
+            // All topics without traffic share this one trend line.
             for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
             json.writeEndArray();
             json.writeArrayPropertyStart("topics");
@@ -91,7 +91,7 @@ final class TopicApi {
         });
     }
 
-    /// Without the ends, the list does not wait for the starts either.
+    /// Returns the log start offsets. They are not requested while the view still lacks the end offsets.
     private Map<TopicPartition, Long> starts(TopicView view) {
         if (!view.isWhole()) return Map.of();
         try {
@@ -115,7 +115,7 @@ final class TopicApi {
         return records;
     }
 
-    /// Who reads a topic, and how far the slowest of them is behind.
+    /// The groups that consume a topic, and the time lag of the slowest one.
     private record Reader(Set<String> groups, long behindMs) {
         static final Reader NOBODY = new Reader(Set.of(), -1);
     }
@@ -218,7 +218,7 @@ final class TopicApi {
         });
     }
 
-    /// None for who may read the topic and not its settings.
+    /// Returns a topic's settings, or an empty list if the caller is not authorized to read them.
     private List<DescribeConfigsResponse.Config> settings(String topic) {
         try {
             return cluster.quickAdmin().configs(Admin.TOPIC, topic, null);
@@ -249,7 +249,7 @@ final class TopicApi {
         done(call);
     }
 
-    /// `count` is how many it has afterwards; with `"dry": true` the cluster only judges that.
+    /// Adds partitions up to a total of `count`. With `"dry": true` the cluster only validates the request.
     private void grow(Call call) throws IOException {
         Given given = Given.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
@@ -263,7 +263,7 @@ final class TopicApi {
         SmallAnswer.send(call, Map.of());
     }
 
-    /// Whoever changed something sees it next.
+    /// Invalidates the cached views, so that the next request shows a change.
     void forget() {
         views.forget();
         keeping.forget();

@@ -20,12 +20,14 @@ import moldau.status.Holdup;
 import moldau.status.ReplicaCensus;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 
-/// Transactions that hold readers back, and their end.
+/// The API that lists and aborts the open transactions that block `read_committed` consumers.
 final class TransactionApi {
-    /// Each costs a question to its leader. Those where most records wait come first.
+    /// The maximum number of partitions to inspect, since each costs a request to its leader. Those with the most
+    /// blocked records come first.
     private static final int PARTITIONS_MAX = 100;
-    /// No transaction lives longer unless brokers are told otherwise. A younger one whose coordinator is only hidden
-    /// from who asks may still commit, and would then lack the records of one partition.
+    /// The idle time after which a transaction without a known coordinator may be aborted, which is the default of
+    /// `transaction.max.timeout.ms`. A younger one may only be hidden from the caller by ACLs, and could then commit
+    /// without the records of one partition.
     private static final long HANGING_MS = 15 * 60_000;
 
     private final CallerClients cluster;
@@ -46,7 +48,8 @@ final class TransactionApi {
     private Map<String, Object> holdups(long olderMs) {
         Admin admin = cluster.admin();
         var ends = new HashMap<>(views.wholeTopics().ends());
-        // What was deleted or lost its leader since would be asked again and again.
+        // Skip partitions that were deleted or lost their leader meanwhile, because requests for them would keep being
+        // retried.
         ReplicaCensus census = ReplicaCensus.of(admin);
         ends.keySet().removeIf(each -> !census.isLed(each));
         Map<TopicPartition, Long> waiting = Holdup.waiting(admin, ends);
@@ -71,7 +74,8 @@ final class TransactionApi {
                 "leaderless", census.leaderless().size());
     }
 
-    /// It is named by where it began, so that a later transaction of the same producer is not taken for it.
+    /// Aborts a transaction. The request identifies it by its first offset, so that a later transaction of the same
+    /// producer is not aborted by mistake.
     private void abort(Call call) throws IOException {
         Given given = Given.of(call.body());
         var partition = new TopicPartition(given.text("topic"), given.count("partition"));

@@ -24,28 +24,29 @@ import moldau.status.WrittenAt;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
-/// What the lists show, worked out once for all pages that look. During an [Outage] no page waits for a view: it gets
-/// what the console's own broker knows, and the rest is marked as unknown.
+/// The cached views of topics and groups, which a caller's pages share. During an [Outage] no page waits for a view: it
+/// gets what the console's own broker knows, and the rest is marked as unknown.
 final class Views {
-    /// Longer than any chart reaches back.
+    /// How long views keep being refreshed after the last request. This is longer than the time range of their charts.
     private static final long LINGER_MS = 5 * 60_000;
-    /// A page may wait this long twice after the roll call, and still respond within a second.
+    /// How long to wait for a result before checking for an outage. A page can ping the brokers, wait this long twice,
+    /// and still respond within a second.
     private static final long PATIENCE_MS = 200;
 
     private final CallerClients cluster;
     private final RollCall rollCall;
-    private final Kept<TopicView> topics;
-    private final Kept<GroupView> groups;
+    private final CachedView<TopicView> topics;
+    private final CachedView<GroupView> groups;
 
     Views(CallerClients cluster, NodeMemory memory) {
         this.cluster = cluster;
         this.rollCall = new RollCall(cluster, memory);
         var writtenAt = new WrittenAt(cluster::recordTimes);
-        topics = new Kept<>(TopicView.AXIS.stepMs(), before ->
+        topics = new CachedView<>(TopicView.AXIS.stepMs(), before ->
                 TopicView.next(cluster.admin(), cluster.quickAdmin(), outage(), before),
                 TopicView::isWhole).lingers(LINGER_MS);
         var retention = new Retention();
-        groups = new Kept<>(GroupView.AXIS.stepMs(), before ->
+        groups = new CachedView<>(GroupView.AXIS.stepMs(), before ->
                 GroupView.next(cluster.admin(), writtenAt, retention, topics.get(), outage(), before),
                 GroupView::isWhole).lingers(LINGER_MS);
     }
@@ -54,12 +55,12 @@ final class Views {
         return rollCall.outage();
     }
 
-    /// Returns the answer to a question that other nodes take part in, or null if an outage holds the answer up.
+    /// Runs a query that depends on other nodes. Returns null if an outage delays it.
     <T> T unlessOutage(Supplier<T> question) {
         return unless(() -> outage().isAny(), question);
     }
 
-    /// As [#unlessOutage], for a question that also waits while a partition has no leader, as a coordinator's does.
+    /// Like [#unlessOutage], but also gives up if a partition has no leader, which can block requests to a coordinator.
     <T> T unlessOutage(TopicView known, Supplier<T> question) {
         return unless(() -> outage().isAny() || known.hasLeaderless(), question);
     }
@@ -92,7 +93,7 @@ final class Views {
         return orOutline(unlessOutage(topics::get));
     }
 
-    /// With sizes and ends, as far as leaders respond.
+    /// Returns the topics with their sizes and end offsets, as far as the leaders respond.
     TopicView wholeTopics() {
         return orOutline(unlessOutage(topics::whole));
     }
@@ -119,7 +120,8 @@ final class Views {
         return Integer.toString(brokers.getFirst());
     }
 
-    /// For a part of a page that shows the reason in its place if it cannot be had.
+    /// Computes one section of a page. If the caller is not authorized or an outage delays it, returns the reason
+    /// instead.
     Map<String, Object> part(Supplier<Map<String, Object>> part) {
         return Objects.requireNonNullElse(unlessOutage(() -> ifAllowed(part)),
                 Map.of("unavailable", Outage.NO_RESPONSE));
@@ -135,17 +137,17 @@ final class Views {
         return TopicView.led(List.of(topic), outage());
     }
 
-    /// Returns those of all topics that the caller may see.
+    /// Returns the partitions whose leaders are expected to respond, of all topics that the caller may see.
     List<TopicPartition> reachable() {
         return TopicView.led(cluster.quickAdmin().topics(), outage());
     }
 
-    /// Null if it takes longer to find out than who asks would wait.
+    /// Returns the cached view of the groups, or null if there is none after a short wait.
     GroupView groupsSoon() {
         return groups.soon();
     }
 
-    /// Something was changed through this console: whoever did it sees it next.
+    /// Invalidates the cached views after a change through this console, so that the next request shows the change.
     void forget() {
         topics.forget();
         groups.forget();

@@ -1,6 +1,6 @@
-/// What pages and programs are told of the cluster, as JSON.
+/// The console's JSON API.
 ///
-/// [CallerClients] is the connection to it: this is a client like any other, and shows nothing that a
-/// command could not. [Kept] views are worked out only while somebody looks. One file answers for
-/// each subject: [TopicApi], [RecordApi], [GroupApi], [ClusterApi].
+/// It reaches the cluster through [CallerClients], as an ordinary Kafka client, and shows nothing that a command could
+/// not. [CachedView] caches views while they are being requested. Each subject has one class, such as [TopicApi],
+/// [RecordApi], [GroupApi] and [ClusterApi].
 package moldau.console.api;

@@ -7,15 +7,17 @@
 import { RETRY_MS, post, posting, request } from './api.js';
 
 const NAME = 'moldau-stream';
-/** The node's answer for a stream that has ended. The page that carries it notices that too. */
+/** The HTTP status for a stream that has ended. Feeds ignore it, because the page that owns the stream reconnects. */
 const GONE = 410;
-/** Stands for the id of the shared stream where there is none. */
+/** Replaces the shared stream's id when each feed has to open its own stream. */
 const APART = 'apart';
 /** Browsers offer locks only to HTTPS and to this machine. Elsewhere, each visible page has a stream of its own. */
 const { locks } = navigator;
 
 const feeds = new Set();
-/** Aborted when the page is hidden or left; null while the page takes no part. */
+/**
+ * An AbortController that fires when the page is hidden or left; null while the page does not use the shared stream.
+ */
 let presence = null;
 let channel = null;
 /** The id of the stream, and whether this page carries it. */
@@ -50,7 +52,7 @@ function hear(message) {
   }
 }
 
-/** Resolves when the page gives the stream up. */
+/** Opens the shared stream and forwards its events to all pages. Resolves when this page gives the stream up. */
 function carry(signal) {
   if (signal.aborted) return undefined;
   let source, retry;
@@ -93,7 +95,7 @@ function join() {
   locks.request(NAME, { signal }, () => carry(signal)).catch(ignore);
 }
 
-/** Without locks, channels and connections, the page can also enter the browser's back-forward cache. */
+/** Releases the page's locks, channel and connections, which also lets it enter the browser's back-forward cache. */
 function leave() {
   presence?.abort();
   channel?.close();
@@ -161,7 +163,10 @@ export function follow(path, on, body = {}) {
   return () => close(feed);
 }
 
-/** `resume` is called when the page is looked at again, and has to follow its feed anew. */
+/**
+ * Calls `resume` when the page becomes visible again. Feeds end while it is hidden, so `resume` has to call `follow`
+ * again.
+ */
 export function onReturn(resume) {
   let isAway = document.hidden;
   const change = (isNowAway) => {

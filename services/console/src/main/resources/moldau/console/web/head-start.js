@@ -39,7 +39,7 @@ export const readyToDraw = Promise.race([
   new Promise((resolve) => setTimeout(resolve, BLANK_MAX_MS)),
 ]);
 
-/** Only the page's first search can have its answer already. */
+/** Fetches records. The page's first search reuses the early request if its URL is the same. */
 export function getRecords(query) {
   const [address, early] = [`${path}/records?${query}`, first];
   first = null;

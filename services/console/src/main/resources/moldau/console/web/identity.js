@@ -18,7 +18,7 @@ function store(key, value) {
     if (value === null) localStorage.removeItem(key);
     else localStorage.setItem(key, value);
   } catch {
-    /* The browser's other pages learn it from the node instead. */
+    /* Without local storage, other tabs learn of a change of user from the node's responses. */
   }
 }
 
@@ -42,7 +42,7 @@ export function startAnew() {
   location.reload();
 }
 
-/** The session is over: whoever comes back sees this page again. */
+/** Goes to the login page after the session has ended. The user returns to this page after logging in. */
 export function askToLogIn() {
   if (!isLoggingOut()) location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
 }
@@ -53,7 +53,7 @@ export function announce(user) {
   store(KEY, user);
 }
 
-/** Takes the user whom the node names. */
+/** Reloads the page if the node reports a different user than it did before. */
 export function noteUser(user) {
   named ??= user;
   if (user !== named) startAnew();

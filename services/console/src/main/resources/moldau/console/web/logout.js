@@ -4,7 +4,10 @@ import { h, put } from './dom.js';
 import { get, inTurn, post } from './api.js';
 import { announce, beginLogout, isLoggingOut, onChangeOfUser, releasePage, startAnew } from './identity.js';
 
-/** A node that no longer has logins responds with these, but so can a reverse proxy while the node is down. */
+/**
+ * A node whose authentication was turned off responds with these statuses, but so can a reverse proxy while the node is
+ * down.
+ */
 const NO_ROUTE = [404, 405];
 
 const notice = h('div', { role: 'alert' });

@@ -34,7 +34,9 @@ export const whoIs = (entity) =>
     .map((type) => (entity[type] === null ? `each ${TYPES[type][0]}` : `${TYPES[type][0]} “${entity[type]}”`))
     .join(', ');
 
-/** What the cluster is sent for what was typed; null removes the limit. Throws a message for the user. */
+/**
+ * Converts typed text to the quota value to send; null removes the quota. Throws an error with a message for the user.
+ */
 function limitOf(kind, text) {
   const bare = text.trim().replace(/\s*(\/s|%)$/, '');
   if (!bare) return null;

@@ -28,7 +28,7 @@ const initial = (part) => [params.get(part), stored(part)].find((each) => Object
 export const reading = { keyAs: initial('keyAs'), valueAs: initial('valueAs') };
 const showInAddress = (part) => remember({ [part]: reading[part] === 'auto' ? '' : reading[part] });
 
-/** What was chosen for a part, for people; nothing if it is left to the record. */
+/** The label of the format chosen for keys or values; false if each record determines its own format. */
 export const chosenFor = (part) => !['auto', 'schema'].includes(reading[part]) && CHOICES[reading[part]];
 
 /** The options by which `moldau consume` reads in the same way. */

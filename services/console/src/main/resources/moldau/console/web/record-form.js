@@ -4,7 +4,7 @@ import { moldau, piped, registryOptions } from './commands.js';
 import { get, post, whyNot } from './api.js';
 import { form, say } from './talk.js';
 
-/** What was typed and not written waits for the next try. */
+/** The draft of a record that could not be sent. It fills the form when that is opened again. */
 let unsent;
 
 /** `written` is called after the record was stored. `draft` is what was typed before, with why it was `refused`. */
@@ -58,7 +58,7 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
       else say(whyNot(fault), 8000);
     }
   };
-  // The reason stands until something is typed or chosen.
+  // The error message stays visible until the user changes the key, the value or a schema.
   const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value]);
   const first = chosen();
   form({

@@ -1,4 +1,4 @@
-/* The ways back: deleted topics that can be undeleted, and the node's scheduled backups. */
+/* The recovery page: deleted topics that can be undeleted, and the node's scheduled backups. */
 import { $, h } from './dom.js';
 import { fmt, name } from './format.js';
 import { frame } from './shell.js';
@@ -100,7 +100,7 @@ function drawBackups({ denied, location, intervalMs, backups, failure, isRunning
 
 let watchesBackups = false;
 frame('recovery', (summary) => {
-  // Only a node has a schedule, and the pages of a demo are not a node's.
+  // Only a node has a backup schedule, and the demo's console is not part of a node.
   if (watchesBackups) return;
   watchesBackups = true;
   if (summary.node === undefined) drawBackups({});

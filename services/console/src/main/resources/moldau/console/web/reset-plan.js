@@ -29,7 +29,7 @@ export async function planReset(group, request) {
   };
 }
 
-/** What stands in the way of a plan, and what it does beside moving offsets. */
+/** Warns of active members, which prevent a reset, and of a reset's side effect on a share group. */
 export const resetWarnings = ({ members, isShared }) => [
   isShared && h('p.warn', {}, 'A share group forgets which later records it has finished, and gets them again.'),
   members > 0 &&

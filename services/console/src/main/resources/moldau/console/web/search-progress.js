@@ -1,6 +1,6 @@
 /* What the responses of one search add up to. The node reads for a few seconds per request, so a long search has many. */
 
-/** Each response may name other records that it left out. */
+/** Limits the notes about skipped or undecoded records, since each response may add different ones. */
 const GAPS_MAX = 4;
 
 export class SearchProgress {

@@ -58,8 +58,8 @@ import moldau.base.fault.WebFault;
 import moldau.wire.sasl.ProviderHttp;
 import moldau.wire.sasl.ProviderHttp.Retry;
 
-/// An OpenID Connect provider, as one of its clients asks it. Every method may block. The provider's endpoints are
-/// discovered with the first request, so it need not be up when a node starts.
+/// A client of an OpenID Connect provider. Every method may block. The provider's endpoints are discovered with the
+/// first request, so it need not be up when a node starts.
 public final class IdentityProvider {
     private static final Duration DISCOVERY_LIFE = Duration.ofHours(1);
     private static final Duration TOKEN_LIFE_MAX = Duration.ofDays(365);
@@ -275,7 +275,8 @@ public final class IdentityProvider {
         return discover().endpoints;
     }
 
-    /// What was discovered before stays in use while the provider's description cannot be read.
+    /// Returns the provider's cached discovery document, and refreshes it when it is old. If the refresh fails, the old
+    /// one stays in use.
     private Discovered discover() throws ProviderFailure {
         Discovered known = discovered;
         if (known != null && System.nanoTime() - known.atNanos < DISCOVERY_LIFE.toNanos()) return known;

@@ -12,7 +12,7 @@ public final class ProviderFailure extends Exception {
         this.code = code;
     }
 
-    /// The provider could not be asked.
+    /// Creates the failure for a provider that is unreachable or gives no usable response.
     public static ProviderFailure unusable(String why) {
         return new ProviderFailure(null, why);
     }

@@ -28,7 +28,7 @@ public record BalancePolicy(
     public static final List<String> KEYS = List.of(MODE, LOST_BROKER_MS, DELAY_MS, IMBALANCE_MS, BYTES_PER_SECOND,
             MOVES_PER_BROKER, DISK_PERCENT, DRAINED, REMOVED);
 
-    /// A setting of topics.
+    /// The topic setting that exempts a topic from load balancing, because an operator has placed its replicas.
     public static final String PINNED = "moldau.balance.pinned";
 
     public static final BalancePolicy DEFAULT = of(_ -> null);
@@ -80,18 +80,19 @@ public record BalancePolicy(
                 Set.of(), removed);
     }
 
-    /// The share of a disk above which it is relieved, and up to which a move may fill it.
+    /// The disk usage, as a fraction, above which replicas are moved off a disk, and up to which a move may fill it.
     double diskLimit() {
         return diskPercent / 100.0;
     }
 
-    /// The share up to which the balancer fills a disk only to even out load. The margin keeps it from moving a
-    /// replica onto a disk that it has to relieve a moment later.
+    /// The disk usage, as a fraction, up to which load balancing fills a disk. The margin below the limit keeps a
+    /// replica from having to move off again at once.
     double diskComfort() {
         return diskLimit() - 0.05;
     }
 
-    /// The share up to which a disk may be filled to replace a lost replica, if no other disk has room.
+    /// The disk usage, as a fraction, up to which a disk may be filled to replace a lost replica, if no other disk has
+    /// room.
     double diskCeiling() {
         return (diskLimit() + 1) / 2;
     }

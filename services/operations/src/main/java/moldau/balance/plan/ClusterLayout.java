@@ -71,7 +71,8 @@ public record ClusterLayout(
             String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline,
             int strayLogs, long strayBytes, String fileSystem, String host) {
         private static final long RESERVE_BYTES_MAX = 1_000_000_000;
-        /// What may be written to a file system between the looks at two of its directories.
+        /// By how much the free space of two directories on one file system may differ, because of writes between the
+        /// two measurements.
         private static final long DRIFT_BYTES_MAX = 64 << 20;
 
         public Disk(
@@ -79,9 +80,9 @@ public record ClusterLayout(
             this(path, totalBytes, freeBytes, keptBytes, isCordoned, isOffline, 0, 0, "", "");
         }
 
-        /// Not all brokers name their file systems, and volumes with different names may draw on one pool. So two
-        /// directories of a machine also count as one if their sizes and their free space agree. For two equal disks
-        /// that is too careful only until their use differs.
+        /// Whether two log directories seem to be on one file system. Not all brokers name their file systems, and
+        /// different volumes may share a pool, so equal size and free space on one machine count too. Two identical
+        /// disks are mistaken for one only until their usage differs.
         boolean seemsToShareSpaceWith(Disk other, boolean isOfSameBroker) {
             if (totalBytes <= 0 || totalBytes != other.totalBytes) return false;
             if (!fileSystem.isEmpty() && fileSystem.equals(other.fileSystem)) return true;

@@ -87,8 +87,8 @@ final class DiskRelief {
         }
     }
 
-    /// A target that was filled up to the limit would soon give the replica back. So it keeps a margin, unless the disk
-    /// to relieve is above the limit by more than that margin.
+    /// Returns the usage up to which a target disk may be filled. It keeps a margin below the limit, or the replica
+    /// would soon move again, unless the source disk exceeds the limit by more than that margin.
     private double targetUse(double sourceUse) {
         double limit = draft.policy.diskLimit();
         double comfort = draft.policy.diskComfort();

@@ -60,7 +60,8 @@ final class DraftBroker {
         this.takesReplicas = isOpen();
     }
 
-    /// Lets what moves to and from `other` count here too, on the file systems that the two brokers share.
+    /// Records the file systems that this broker shares with `other`, so that the other's moves count towards their
+    /// usage.
     void meet(DraftBroker other) {
         for (int i = 0; i < disks.length; i++) {
             for (int theirs = 0; fileSystems[i] == i && theirs < other.disks.length; theirs++) {
@@ -102,7 +103,8 @@ final class DraftBroker {
         return isRoomy ? held[disk] < held[other] : peakUse(disk, bytes) < peakUse(other, bytes);
     }
 
-    /// Whether a disk stays within the share `use` while it also keeps its deleted topics.
+    /// Whether a disk's usage stays within the fraction `use` after adding `more` bytes, without purging its
+    /// recoverable deleted topics.
     boolean hasRoomBesideKept(int disk, long more, double use) {
         return peakUse(disk, more + disks[disk].keptBytes()) <= use;
     }

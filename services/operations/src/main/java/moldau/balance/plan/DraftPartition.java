@@ -26,9 +26,9 @@ final class DraftPartition {
     boolean isHeavy;
     /// Whether no goal may change the partition any more.
     boolean isFixed;
-    /// Whether the leader may change for a goal that can wait.
+    /// Whether load balancing may change the preferred leader. Urgent repairs ignore this flag.
     boolean mayChangeLeader;
-    /// Whether replicas may move for a goal that can wait.
+    /// Whether load balancing and spreading over racks may move replicas. Urgent repairs ignore this flag.
     boolean mayMove;
 
     DraftPartition(ClusterLayout.Partition source, ClusterLayout.Topic topic, long traffic) {

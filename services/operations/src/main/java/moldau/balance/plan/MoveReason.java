@@ -45,7 +45,7 @@ public enum MoveReason {
     }
 
     /// Whether the move only makes the cluster more even.
-    public boolean isEvening() {
+    public boolean balancesLoad() {
         return compareTo(BYTES) >= 0;
     }
 }

@@ -18,7 +18,8 @@ import moldau.client.TopicPartition;
 final class PlacementDraft {
     private static final long HEAVY_BYTES = 1 << 20;
     private static final long HEAVY_BYTES_PER_SECOND = 10_000;
-    /// A partition below this share of the mean partition is light, so all light ones together hardly weigh.
+    /// A partition below this fraction of the mean size and traffic counts as light, so all light ones together are
+    /// negligible.
     private static final double HEAVY_SHARE = 0.05;
 
     final ClusterLayout layout;
@@ -40,7 +41,7 @@ final class PlacementDraft {
             brokers.add(broker);
             byId.put(each.id(), broker);
         }
-        // On a single disk, a move frees as much as it takes.
+        // If all brokers share one disk, a move frees as much as it takes, so shared file systems need no tracking.
         for (DraftBroker each : layout.sharesOneDisk() ? List.<DraftBroker>of() : brokers) {
             for (DraftBroker other : brokers) if (other != each) each.meet(other);
         }
@@ -148,8 +149,9 @@ final class PlacementDraft {
                 : target.peakUse(target.diskFor(partition.bytes), partition.bytes) <= most;
     }
 
-    /// As [#accepts], for a move that can wait. Such a move is no reason to purge a deleted topic early.
-    boolean acceptsForEvening(DraftBroker target, DraftPartition partition, double use) {
+    /// Like [#accepts], for load balancing. Such a move is not urgent, so it must not force a broker to purge a deleted
+    /// topic early.
+    boolean acceptsForBalancing(DraftBroker target, DraftPartition partition, double use) {
         if (!accepts(target, partition, use)) return false;
         return !target.keepsDeletedTopics || layout.sharesOneDisk() || original(target, partition) != null
                 || target.hasRoomBesideKept(target.diskFor(partition.bytes), partition.bytes, use);

@@ -73,7 +73,7 @@ public final class Planner {
         return this;
     }
 
-    /// Has each leader whose disk is full hand over.
+    /// Moves leadership away from replicas whose disk is full.
     public Planner handOver() {
         new DiskRelief(draft).handOver();
         return this;
@@ -145,13 +145,14 @@ public final class Planner {
     /// ones, and neither depends on the leaders, so a second plan does not undo the first.
     public Planner even() {
         double use = isCommand ? draft.policy.diskLimit() : draft.policy.diskComfort();
-        CountEvening.replicas(draft, use);
-        new LoadEvening(draft, use).run();
-        CountEvening.leaders(draft);
+        CountBalancing.replicas(draft, use);
+        new LoadBalancing(draft, use).run();
+        CountBalancing.leaders(draft);
         return this;
     }
 
-    /// Pursues all goals that need no further knowledge, as `moldau balance` does.
+    /// Plans as `moldau balance` does: spreads replicas over racks, relieves disks above their limit, and balances
+    /// load.
     public Planner balance() {
         for (DraftPartition each : draft.partitions) {
             if (each.source.leader() < 0) draft.blocked(each, Obstacle.NO_LEADER);
@@ -169,7 +170,7 @@ public final class Planner {
             return false;
         }
         if (move.inside() != null) return admitInside(partition, move.inside());
-        if (move.reason().isEvening() && !partition.mayChangeLeader) return false;
+        if (move.reason().balancesLoad() && !partition.mayChangeLeader) return false;
         double use = switch (move.reason()) {
             case BY_HAND -> Double.MAX_VALUE;
             case LOST_REPLICA, DRAIN -> draft.policy.diskCeiling();
@@ -220,12 +221,12 @@ public final class Planner {
             List<Integer> from = each.source.replicas();
             List<Integer> to = each.brokerIds();
             if (to.equals(from) && each.inside == null && each.reason != MoveReason.FULL_LEADER) continue;
-            boolean onlyLeads = each.reason.isEvening() && from.containsAll(to);
+            boolean onlyLeads = each.reason.balancesLoad() && from.containsAll(to);
             moves.add(new PlannedMove(each.source.name(), from, to, onlyLeads ? MoveReason.LEADERS : each.reason,
                     each.source.bytes(), each.inside));
             if (runningRacks(to) < runningRacks(from)) fewerRacks.add(each.source.name());
         }
-        // A change of leader copies nothing, so it takes load off a broker at once.
+        // Leader changes come first: they copy nothing, and take load off a broker at once.
         moves.sort(Comparator.comparing((PlannedMove each) -> each.copies() > 0).thenComparing(PlannedMove::reason));
         var loads = new ArrayList<BalancePlan.Load>();
         for (DraftBroker each : draft.brokers) {

@@ -19,7 +19,8 @@ final class ReplicaRepair {
         for (DraftPartition each : draft.partitions) {
             boolean isAffected = false;
             for (DraftBroker broker : each.brokers) isAffected |= mustGo.test(each, broker);
-            // The draft shows where a reassignment leads, but a broker is not empty until that has ended.
+            // Check the current replicas too. The draft shows a running reassignment as finished, but the broker is not
+            // empty yet.
             if (reason == MoveReason.DRAIN) {
                 for (int id : each.source.replicas()) isAffected |= mustGo.test(each, draft.broker(id));
             }

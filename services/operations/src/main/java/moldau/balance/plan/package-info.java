@@ -4,7 +4,7 @@
 /// ```text
 ///   ClusterLayout, BalancePolicy ──► Planner ──► BalancePlan
 ///                                       │
-///                                 PlacementDraft ◄── ReplicaRepair, DiskRelief, CountEvening, LoadEvening
+///                                 PlacementDraft ◄── ReplicaRepair, DiskRelief, CountBalancing, LoadBalancing
 /// ```
 ///
 /// Read [moldau.balance.plan.Planner] first. The package `moldau.balance` carries plans out.

@@ -40,10 +40,10 @@ public final class RegistryConversion implements Converter {
             .define(URL, Type.PASSWORD, "", Importance.HIGH, "The registry; by default, the cluster's own.")
             .define(USE_LATEST, Type.BOOLEAN, false, Importance.MEDIUM, "Whether a source registers no schemas.")
             .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.");
-    /// Beyond so many schemas, they are worked out again.
+    /// The caches of converted schemas are cleared when they reach this size.
     private static final int SCHEMAS_MAX = 1_000;
 
-    /// @param message of Protobuf; null for other formats
+    /// @param message the Protobuf message's name; null for other formats
     private record Read(ParsedSchema schema, String message) {}
 
     /// @param schema null for data without one
@@ -104,7 +104,7 @@ public final class RegistryConversion implements Converter {
         } catch (RegistryError e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
-            // The next record looks again, because somebody may register a version that fits.
+            // Evict the cached schema, because a version that fits may be registered before the next record.
             targets.remove(written);
             throw new DataException("a record does not fit " + written.subject + ": " + e.getMessage(), e);
         }

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 /// nothing is lost: a union or a record within itself as JSON, and a time with microseconds as ISO 8601.
 final class SinkTypes {
     private static final Logger LOG = LoggerFactory.getLogger(SinkTypes.class);
-    /// Records that each use the next one twice would unfold to a schema of any size.
+    /// The limit on expanded record types. Types that each use the next one twice would otherwise expand exponentially.
     private static final int RECORDS_MAX = 10_000;
 
     private final boolean cutsTimes;
@@ -153,7 +153,8 @@ final class SinkTypes {
         return value instanceof NamedBranch branch ? branch.value() : value;
     }
 
-    /// Sources note their own types in an Avro schema, such as Debezium's times, and their sinks look for them.
+    /// Builds the schema with the Connect name and parameters that a source has stored in Avro properties. Sinks
+    /// recognize logical types by them, such as Debezium's times.
     private static Schema built(SchemaBuilder builder, DataType.Details details) {
         if (builder.name() == null && details.properties().get(SourceSchema.NAME) instanceof String name) {
             builder.name(name);

@@ -16,8 +16,8 @@ import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
 
-/// Writes the schema of a source's records as an Avro schema. What Avro cannot say stands in the properties that other
-/// converters use for it too.
+/// Converts the Connect schema of a source's records to Avro. What Avro cannot express goes into the `connect.*`
+/// properties that other converters use too.
 final class SourceSchema {
     static final String NAME = "connect.name";
     static final String TYPE = "connect.type";
@@ -33,7 +33,7 @@ final class SourceSchema {
     private SourceSchema() {}
 
     static String asAvro(Schema schema) {
-        // A key or a value that is null is not encoded, so the whole needs no union.
+        // A null key or value is not encoded, so the top-level schema needs no union with null.
         return PlainJson.write(new SourceSchema().required(schema, "Record"));
     }
 
@@ -42,7 +42,7 @@ final class SourceSchema {
         return map.keySchema().type() == Schema.Type.STRING;
     }
 
-    /// @param place names a record that has no name. It stays the same when other fields come or go.
+    /// @param place the name to give an unnamed struct. It does not change when other fields are added or removed.
     private Object type(Schema schema, String place) {
         return schema.isOptional() ? List.of("null", required(schema, place)) : required(schema, place);
     }
@@ -101,7 +101,7 @@ final class SourceSchema {
         return PlainJson.object("type", "record", "name", name, "fields", all);
     }
 
-    /// @return null for none
+    /// Converts a Connect default to Avro's JSON form. Returns null if there is none, or it cannot be converted.
     private static Object defaultOf(Schema schema, Object value) {
         return switch (value) {
             case BigDecimal number -> defaultOf(schema, Decimal.fromLogical(schema, number));

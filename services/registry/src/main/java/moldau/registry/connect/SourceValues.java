@@ -82,7 +82,8 @@ record SourceValues(SchemaType format) {
         for (Field each : struct.schema().fields()) {
             // A column that is null must not become its default.
             Object value = each.schema().isOptional() ? struct.getWithoutDefault(each.name()) : struct.get(each);
-            // Avro would give a missing field its default, and JSON Schema tells a missing one from null.
+            // Only Avro gets explicit nulls, because it would give a missing field its default. JSON Schema may allow a
+            // missing field but not null.
             if (value == null && format != SchemaType.AVRO) continue;
             fields.put(each.name(), plain(each.schema(), value, target.field(each.name())));
         }

@@ -25,7 +25,8 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private final Schema writer;
     private final MemoryMeter meter;
     private final Map<Schema.Field, Default> defaults = new IdentityHashMap<>();
-    /// Of the names and defaults that the current value has got, which take no room in the record.
+    /// The characters that renamed fields and defaults have added to the current value. The record's size does not
+    /// bound them.
     private long chars;
 
     AvroEvolution(Schema reader, Schema writer, MemoryMeter meter) {
@@ -84,7 +85,7 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private static Schema branchOf(Schema schema, Object value) {
         if (value instanceof NamedBranch branch) return schema.getTypes().get(schema.getIndexNamed(branch.name()));
         if (!(value instanceof List || value instanceof Map)) return null;
-        // A value has no name only if it fits no earlier branch.
+        // The decoder omits a branch's name only if the value fits no earlier branch, so the first match is right.
         return branches(schema).stream().filter(each -> switch (each.getType()) {
             case ARRAY -> value instanceof List;
             case MAP -> value instanceof Map;

@@ -19,16 +19,16 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
-/// Avro's bytes as JSON, in either [JsonSpelling]. In the plain one, a value that does not tell its branch of a union
-/// is a [NamedBranch], so that it is encoded to the same bytes again.
+/// Decodes Avro's binary encoding to JSON, in either [JsonSpelling]. In the plain spelling, a union value whose branch
+/// would be ambiguous becomes a [NamedBranch], so that it encodes to the same bytes again.
 ///
-/// Avro's own readers believe the lengths in a record and load classes that a schema names, which a node must not.
+/// Avro's own readers are unsafe in a broker: they trust the lengths in a record, and load classes that a schema names.
 final class AvroReading {
-    /// A list of nulls takes no bytes, however long it says it is.
+    /// The limit on values per record. Its size is no bound, because an array of nulls takes no bytes per element.
     private static final int VALUES_MAX = 500_000;
-    /// After so many comparisons, branches are named without asking whether they have to be.
+    /// After this many comparisons, union branches are always named, without checking whether they are ambiguous.
     private static final int COMPARISONS_MAX = 100_000;
-    /// Printing a number takes time by the square of its length.
+    /// Longer decimals are shown in Base64, because printing a number takes quadratic time.
     static final int DECIMAL_BYTES_MAX = 256;
 
     private final BinaryDecoder in;
@@ -37,7 +37,8 @@ final class AvroReading {
     private final MemoryMeter meter;
     private int values;
     private int comparisons;
-    /// Of the names of fields and symbols, which take no room in the record.
+    /// The characters of the field names and symbols decoded so far. They come from the schema, so the record's size
+    /// does not bound them.
     private long chars;
 
     private AvroReading(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
@@ -118,7 +119,7 @@ final class AvroReading {
         for (Schema other : union.getTypes()) {
             if (other == branch) isEarlier = false;
             if (other == branch || other.getType() == Schema.Type.NULL) continue;
-            // A union of thousands of types is compared with each of its values.
+            // Bound the work, because each value is compared with every branch, and a union may have thousands.
             if (++comparisons > COMPARISONS_MAX) return false;
             // Records that look alike are all named, also the first, so that a reader sees which event it has.
             boolean areRecords = branch.getType() == Schema.Type.RECORD && other.getType() == Schema.Type.RECORD;
@@ -169,7 +170,7 @@ final class AvroReading {
 
     private Object binary(Schema schema, byte[] bytes) {
         if (isStandard) {
-            // A control character is written as six.
+            // JSON escapes a control character with six characters.
             meter.need(5L * bytes.length * DecodingLimits.CHAR_BYTES);
             return new String(bytes, StandardCharsets.ISO_8859_1);
         }

@@ -14,9 +14,9 @@ import org.apache.avro.LogicalTypes;
 import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
-/// A schema of Avro. What it refers to are named types.
+/// A parsed Avro schema. Its references supply named types.
 final class AvroSchema implements ParsedSchema {
-    /// In Avro's own order; in the normal form other attributes follow by the alphabet.
+    /// The attributes that come first in the normalized form, in Avro's own order. All others follow alphabetically.
     private static final List<String> LEADING = List.of("type", "name", "namespace", "doc", "fields", "symbols",
             "items", "values", "size", "default");
     private static final List<String> OF_SCHEMAS = List.of("type", "fields", "items", "values");
@@ -53,7 +53,8 @@ final class AvroSchema implements ParsedSchema {
         }
     }
 
-    /// Avro's own printing would spell out the types that are only referred to.
+    /// Returns the source text if the schema has references, because Avro's own printing would inline the referenced
+    /// types.
     @Override
     public String text(boolean normalize) {
         String text = references.isEmpty() ? whole : source;
@@ -77,7 +78,7 @@ final class AvroSchema implements ParsedSchema {
         return rest;
     }
 
-    /// Avro's compiler for Java notes in the schema of a class which class its strings have.
+    /// Compares without `avro.java.string`, which Avro's compiler adds to the schema of a generated Java class.
     @Override
     public boolean isSpellingOf(ParsedSchema stored) {
         return withoutStringClass(PlainJson.read(identity(true)))
@@ -97,12 +98,12 @@ final class AvroSchema implements ParsedSchema {
         return PlainJson.write(ordered(PlainJson.sorted(PlainJson.read(text)), true));
     }
 
-    /// @param isSchema else it is a default or an attribute of one's own, in which `aliases` is a name as any other
+    /// @param isSchema false inside a default value or a custom attribute, where `aliases` is not a keyword
     private static Object ordered(Object value, boolean isSchema) {
         if (value instanceof List<?> list) return list.stream().map(each -> ordered(each, isSchema)).toList();
         if (!(value instanceof Map<?, ?> map)) return value;
         var ordered = new LinkedHashMap<Object, Object>();
-        // A field begins with its name, a type with its kind.
+        // A field's attributes begin with "name", and a named type's with "type".
         boolean isType = map.containsKey("fields") || map.containsKey("symbols") || map.containsKey("size");
         if (!isType && map.containsKey("name")) ordered.put("name", null);
         for (String each : LEADING) if (map.containsKey(each)) ordered.put(each, null);
@@ -119,7 +120,7 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public List<String> whyUnreadable(ParsedSchema writer) {
-        return AvroBreaks.of(schema, ((AvroSchema) writer).schema);
+        return AvroCompatibility.of(schema, ((AvroSchema) writer).schema);
     }
 
     @Override

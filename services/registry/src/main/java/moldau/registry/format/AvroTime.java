@@ -56,12 +56,12 @@ final class AvroTime {
 
     private static Long units(long seconds, long nanos, long unit) {
         if (nanos % unit != 0) return null;
-        // The whole seconds of the earliest times are beyond the range of a long.
+        // Use BigInteger, because for the earliest times the product overflows a long before the fraction is added.
         return BigInteger.valueOf(seconds).multiply(BigInteger.valueOf(NANOS / unit))
                 .add(BigInteger.valueOf(nanos / unit)).longValueExact();
     }
 
-    /// In nanoseconds.
+    /// Returns the unit of a logical time type in nanoseconds.
     private static long unit(String name) {
         return name.endsWith("-millis") ? 1_000_000 : name.endsWith("-micros") ? 1_000 : 1;
     }

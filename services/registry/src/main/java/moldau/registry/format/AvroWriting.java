@@ -19,13 +19,14 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
 
-/// JSON as Avro's bytes: the way back of [AvroReading]. Of a union the first type that fits is taken, unless
-/// one is named as in Avro's own JSON: `{"long": 1}`. A number is rounded only if no type of the union holds it. A
-/// field that is left out has its default.
+/// Encodes JSON in Avro's binary encoding, as the inverse of [AvroReading]. A union takes the first branch that fits,
+/// unless the value names one as in Avro's own JSON: `{"long": 1}`. A number is rounded only if no branch holds it
+/// exactly. A missing field gets its default.
 final class AvroWriting {
-    /// Unions within unions are tried in all combinations.
+    /// The limit on attempts to match union branches, because nested unions are tried in all combinations.
     private static final int TRIES_MAX = 1_000_000;
-    /// A default may leave out fields that have defaults, twice at each level or without end.
+    /// The limit on the total size of applied defaults. A default may omit fields that have defaults themselves, and so
+    /// expand exponentially or endlessly.
     private static final int PRESET_CHARS_MAX = 16 << 20;
     private static final int PRESET_CHARS_EACH = 16;
     private static final List<String> NO_NUMBERS = List.of("NaN", "Infinity", "-Infinity");
@@ -34,8 +35,8 @@ final class AvroWriting {
     private BinaryEncoder out = EncoderFactory.get().directBinaryEncoder(bytes, null);
     private int tries;
     private long presetChars;
-    /// How many defaults are being written, one within the other. They spell bytes as characters, and have no logical
-    /// types.
+    /// The nesting depth of the defaults being written. Inside a default, bytes are written as characters, and logical
+    /// types do not apply.
     private int presetDepth;
     private JsonSpelling spelling = JsonSpelling.PLAIN;
 
@@ -115,7 +116,7 @@ final class AvroWriting {
     }
 
     /// Whether the default of a field is a value of its type.
-    boolean canPreset(Schema.Field field) {
+    boolean hasValidDefault(Schema.Field field) {
         try {
             preset(field, "");
             return true;
@@ -124,7 +125,8 @@ final class AvroWriting {
         }
     }
 
-    /// Avro's own way to a default is through its readers, which load classes and know no bounds.
+    /// Writes a field's default from its JSON. Avro's own API would decode it with readers that load classes and have
+    /// no limits.
     private void preset(Schema.Field field, String path) throws IOException {
         String json = Accessor.defaultValue(field).toString();
         presetChars += PRESET_CHARS_EACH + json.length();
@@ -204,7 +206,7 @@ final class AvroWriting {
         }
     }
 
-    /// Whether it would be read as another number.
+    /// Whether a float or double schema would round this number.
     private static boolean rounds(Schema schema, BigDecimal number) {
         String near = switch (schema.getType()) {
             case FLOAT -> Float.toString(number.floatValue());
@@ -214,7 +216,7 @@ final class AvroWriting {
         return near != null && (NO_NUMBERS.contains(near) || new BigDecimal(near).compareTo(number) != 0);
     }
 
-    /// Writes all of it or nothing.
+    /// Writes a value as one branch of a union. Nothing is written if the value does not fit.
     private void branch(int index, Schema schema, Object value, String path) throws IOException {
         if (++tries > TRIES_MAX) throw new IllegalArgumentException(
                 "the value needs more than " + TRIES_MAX + " attempts to match its unions");

@@ -72,13 +72,13 @@ public sealed interface DataType {
             this.name = name;
         }
 
-        /// Only for the code that reads the schema.
+        /// Adds a field. Called only while the type is being built from a schema.
         void add(String field, DataType type, Details more) {
             types.put(field, type);
             details.put(field, more);
         }
 
-        /// Null if it has none.
+        /// Returns the record's or message's name, or null if it has none.
         public String name() {
             return name;
         }
@@ -87,7 +87,7 @@ public sealed interface DataType {
             return details.get(field);
         }
 
-        /// In the order of the schema.
+        /// Returns the fields' types by name, in the order of the schema.
         public Map<String, DataType> types() {
             return Collections.unmodifiableMap(types);
         }
@@ -118,7 +118,7 @@ public sealed interface DataType {
                 || this instanceof Decimal;
     }
 
-    /// [Simple#ANY] among the types says nothing about a value, and is left out.
+    /// Returns the flattened union of these types. [Simple#ANY] is left out, because it says nothing about a value.
     static DataType oneOf(List<DataType> types) {
         var branches = new LinkedHashSet<DataType>();
         for (DataType each : types) branches.addAll(each.branches());

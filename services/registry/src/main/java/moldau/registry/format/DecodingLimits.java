@@ -1,8 +1,9 @@
 package moldau.registry.format;
 
-/// How much JSON a record may become. Its own size says little of that, since names come from the schema.
+/// Limits the size and depth of a decoded record's JSON. The record's own size is no bound, since field names come from
+/// the schema.
 final class DecodingLimits {
-    /// A character of JSON stands in a buffer that doubles, in a string, and in the bytes that are made of that.
+    /// The memory per character of JSON, which is held in a growing buffer, in a string, and as encoded bytes.
     static final int CHAR_BYTES = 5;
 
     private static final int DEPTH_MAX = 200;

@@ -18,15 +18,16 @@ import moldau.registry.json.PlainJson;
 /// A JSON Schema and those that it was given as references, with each `$ref` followed. Nothing is looked for
 /// elsewhere.
 final class JsonDocuments {
-    /// Of a schema that has no `$id`; no host can have this name (RFC 2606).
+    /// The base URI of a schema without `$id`. No real host can have this name (RFC 2606).
     static final String BASE = "https://schema.invalid/";
-    /// Below these stand values, in which `$ref` is a name as any other.
+    /// Keywords that hold data and not schemas, so that a `$ref` inside them is not a reference.
     private static final Set<String> VALUES = Set.of("const", "enum", "default", "examples");
-    /// Below these stand names, each with a schema.
+    /// Keywords that hold a map from names to schemas.
     private static final Set<String> NAMES = Set.of("properties", "patternProperties", "definitions", "$defs",
             "dependencies", "dependentSchemas");
 
-    /// Stands in the place of the text of a `$ref`. Equal only to itself, since schemas make circles.
+    /// A resolved `$ref`, which replaces its text in the tree. It is compared by identity, because schemas can be
+    /// cyclic.
     static final class Pointer {
         final Object target;
 
@@ -39,7 +40,7 @@ final class JsonDocuments {
     private final Map<String, Object> trees = new LinkedHashMap<>();
     /// Schemas within the documents that have an `$id`.
     private final Map<String, Object> identified = new HashMap<>();
-    /// By the schema with an address of its own in which they stand.
+    /// The anchors, grouped by the nearest enclosing schema that has its own URI.
     private final Map<Object, Map<String, Object>> anchors = new IdentityHashMap<>();
     private final Object root;
 
@@ -61,7 +62,7 @@ final class JsonDocuments {
                 all.add(Map.entry(schema, draft));
             });
         }
-        // Only at the end, since a pointer may lead through what a draft passes over.
+        // Drop ignored keywords only now, because a $ref may point into one of them.
         all.forEach(each -> JsonDrafts.dropIgnored(each.getKey(), each.getValue()));
         all.forEach(each -> JsonDrafts.settleUnevaluated(each.getKey()));
     }
@@ -84,14 +85,15 @@ final class JsonDocuments {
         return root;
     }
 
-    /// Of the reference that an address means.
+    /// Returns the text of the referenced schema with this URI.
     String text(String address) {
         String text = find(texts, address);
         if (text == null) throw unknown(address.replace(BASE, ""));
         return text;
     }
 
-    /// Names may be relative, on either side: of those that end alike the longest is taken.
+    /// Looks up a URI. Both it and the names may be relative, so without an exact match the longest name with a
+    /// matching suffix wins.
     private static <T> T find(Map<String, T> named, String address) {
         if (named.containsKey(address)) return named.get(address);
         return named.keySet().stream()
@@ -103,7 +105,9 @@ final class JsonDocuments {
         return "/" + name.replaceFirst("^(\\.{0,2}/)+", "");
     }
 
-    /// @param outer the nearest schema around that has an address of its own; the visitor is told the same
+    /// Visits every subschema, together with its nearest enclosing schema that has its own URI.
+    ///
+    /// @param outer that enclosing schema for `value`
     static void walk(Object value, Object outer, BiConsumer<Map<String, Object>, Object> visitor) {
         if (value instanceof List<?> list) list.forEach(each -> walk(each, outer, visitor));
         if (!(value instanceof Map)) return;
@@ -128,13 +132,14 @@ final class JsonDocuments {
         if (start == null) start = find(identified, address);
         if (start == null) throw unknown(address);
         Object at = within(start, fragment);
-        // Generators give each schema an `$id`, and go on pointing from the top.
+        // Fall back to the document's root: some generators give each subschema an `$id`, but still write pointers from
+        // the root.
         if (at == null && address.isEmpty()) at = within(document, fragment);
         if (at == null) throw new IllegalArgumentException("the $ref '" + ref + "' cannot be resolved");
         return at;
     }
 
-    /// Null if there is nothing.
+    /// Resolves a URI fragment, which is an anchor or a JSON pointer. Returns null if it names nothing.
     private Object within(Object start, String fragment) {
         if (fragment.isEmpty()) return start;
         if (!fragment.startsWith("/")) {

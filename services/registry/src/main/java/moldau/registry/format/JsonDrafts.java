@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Rewrites a JSON Schema for [JsonNarrowings], which takes each keyword at its word and by itself.
+/// Rewrites a JSON Schema so that [JsonCompatibility] can compare each keyword on its own, regardless of the draft.
 final class JsonDrafts {
     private static final Pattern DRAFT = Pattern.compile("json-schema\\.org/draft[-/](0[467]|2019|2020)");
     /// The draft that first has a keyword.
@@ -18,7 +18,7 @@ final class JsonDrafts {
             Map.entry("dependentRequired", 2019), Map.entry("dependentSchemas", 2019), Map.entry("minContains", 2019),
             Map.entry("maxContains", 2019), Map.entry("unevaluatedProperties", 2019),
             Map.entry("unevaluatedItems", 2019), Map.entry("prefixItems", 2020));
-    /// What these evaluate depends on the value.
+    /// Keywords for which it depends on the value which properties and items count as evaluated.
     private static final List<String> CONDITIONS = List.of("anyOf", "oneOf", "if", "then", "else", "dependencies",
             "dependentSchemas", "$dynamicRef", "$recursiveRef");
     private static final List<String> OF_ITEMS = List.of("prefixItems", "items", "additionalItems", "contains");
@@ -27,7 +27,7 @@ final class JsonDrafts {
 
     private JsonDrafts() {}
 
-    /// Takes out what the draft that a document names passes over: a writer does not keep to that.
+    /// Removes the keywords that the document's draft ignores, because writers are not bound by them.
     static void dropIgnored(Map<String, Object> schema, String named) {
         var found = DRAFT.matcher(named);
         if (!found.find()) return;
@@ -36,14 +36,15 @@ final class JsonDrafts {
         schema.keySet().removeIf(keyword -> SINCE.getOrDefault(keyword, 0) > draft);
     }
 
-    /// What is unevaluated depends on the keywords around. Where that is the same for all values it is said by
-    /// `additionalProperties`; else those keywords become a part of it, so that it changes when they do.
+    /// Rewrites `unevaluatedProperties` and `unevaluatedItems`, whose meaning depends on the neighboring keywords. If
+    /// it is the same for all values, the former becomes `additionalProperties`. Otherwise the neighbors are copied
+    /// into the keyword's value, so that it compares as different when they change.
     static void settleUnevaluated(Map<String, Object> schema) {
         Object items = schema.get("unevaluatedItems");
         Object others = schema.get("unevaluatedProperties");
         if (!asks(items) && !asks(others)) return;
         List<JsonKeywords> parts = withParts(schema);
-        // No other schema has this, so none is taken for the same.
+        // With too many parts, a unique object makes this keyword differ from that of every other schema.
         Object unknown = parts.size() > PARTS_MAX ? new Object() : "";
         List<Object> conditions = values(parts, CONDITIONS);
         if (asks(items)) {
@@ -69,7 +70,8 @@ final class JsonDrafts {
         return schema != null && !Boolean.TRUE.equals(schema);
     }
 
-    /// Itself first. It ends soon after there are too many.
+    /// Returns the schema, followed by all that it includes through `allOf` and `$ref`. Stops once there are more than
+    /// [#PARTS_MAX].
     private static List<JsonKeywords> withParts(Map<String, Object> schema) {
         var parts = new ArrayList<>(List.of(new JsonKeywords(schema)));
         Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());

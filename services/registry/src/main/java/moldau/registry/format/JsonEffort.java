@@ -5,40 +5,43 @@ import com.networknt.schema.regex.RegularExpressions;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/// Bounds the work that a JSON Schema makes. A short pattern, or a few references that each name the next twice, may
-/// ask for years of it.
+/// Limits the CPU work of validating and comparing JSON Schemas. A short regular expression, or a few references that
+/// each use the next twice, could otherwise take years.
 final class JsonEffort {
     /// A step is a character that a pattern looks at.
     private static final long STEPS_MAX = 10_000_000;
     private static final long MORE_STEPS_PER_CHAR = 100;
-    /// The validator's patterns belong to a schema, which threads share.
+    /// The budget of the running operation. It is a scoped value, because threads share a schema's compiled patterns.
     private static final ScopedValue<JsonEffort> CURRENT = ScopedValue.newInstance();
 
     private long left;
 
-    static final class TooInvolved extends RuntimeException {}
+    static final class TooComplex extends RuntimeException {}
 
     private JsonEffort(long steps) {
         left = steps;
     }
 
-    /// @param chars of the value that is judged
-    /// @throws TooInvolved if the work takes too many steps
+    /// Runs `work` with a budget of steps.
+    ///
+    /// @param chars the length of the value being validated, which raises the budget
+    /// @throws TooComplex if the work takes too many steps
     static <T> T bounded(int chars, Supplier<T> work) {
         return ScopedValue.where(CURRENT, new JsonEffort(STEPS_MAX + MORE_STEPS_PER_CHAR * chars)).call(work::get);
     }
 
-    /// Within [#bounded] only.
+    /// Returns the running operation's budget. Must be called inside [#bounded].
     static JsonEffort current() {
         return CURRENT.get();
     }
 
     void spend(int steps) {
         left -= steps;
-        if (left < 0) throw new TooInvolved();
+        if (left < 0) throw new TooComplex();
     }
 
-    /// As the validator's own, but it matches within [#bounded] only.
+    /// Compiles a pattern as the validator does, but charges matching to the budget. Matching must happen inside
+    /// [#bounded].
     static RegularExpression pattern(String text) {
         Pattern pattern = Pattern.compile(RegularExpressions.replaceLongformCharacterProperties(
                 RegularExpressions.replaceDollarAnchors(text)));

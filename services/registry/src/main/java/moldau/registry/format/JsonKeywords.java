@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import moldau.registry.json.JsonFields;
 
-/// What one JSON Schema asks of a value, whichever draft spells it.
+/// Reads the constraints of one JSON Schema, hiding the differences between drafts.
 record JsonKeywords(Map<String, Object> all) {
     private static final List<String> TYPES = List.of("null", "boolean", "number", "string", "array", "object");
 
-    /// The least or the greatest number.
+    /// A numeric minimum or maximum, which may be exclusive.
     record Extreme(BigDecimal number, boolean isExcluded) {}
 
-    /// @param schema `true` asks nothing
+    /// @param schema a map, or a boolean schema, which has no keywords
     static JsonKeywords of(Object schema) {
         return new JsonKeywords(schema instanceof Map ? JsonFields.of(schema).all() : Map.of());
     }
@@ -28,7 +28,7 @@ record JsonKeywords(Map<String, Object> all) {
         return of(all.get(keyword)).all;
     }
 
-    /// Null if it is not there.
+    /// Returns a numeric keyword's value, or null if it is absent.
     BigDecimal number(String keyword) {
         return all.get(keyword) instanceof BigDecimal number ? number : null;
     }

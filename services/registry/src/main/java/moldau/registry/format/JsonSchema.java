@@ -56,7 +56,8 @@ final class JsonSchema implements ParsedSchema {
                         SchemaRegistryConfig.builder().regularExpressionFactory(JsonEffort::pattern).build()));
     }
 
-    /// The only way by which the library comes to a document. Its own would also read addresses and the class path.
+    /// Lets the validator load only the schema's references and the drafts. Its default loader would also read URLs and
+    /// the class path.
     private static final class ReferencesOnly extends SchemaLoader {
         private final JsonDocuments documents;
 
@@ -77,7 +78,7 @@ final class JsonSchema implements ParsedSchema {
         return DRAFT.matcher(address).matches();
     }
 
-    /// A `$schema` that is no draft would have to be fetched.
+    /// Replaces `$schema` with a known draft, because the validator would try to fetch any other.
     private static String forValidator(String text) {
         if (!(PlainJson.read(text) instanceof Map<?, ?> map)) return text;
         var known = new LinkedHashMap<Object, Object>(map);
@@ -108,7 +109,7 @@ final class JsonSchema implements ParsedSchema {
         check(Drafts.REGISTRY.getSchema(SchemaLocation.of(draft(tree).getDialectId())), text(false));
     }
 
-    /// Read when a first schema is judged, and kept.
+    /// Holds the drafts' meta-schemas, which are loaded when the first new schema is validated.
     private static final class Drafts {
         static final SchemaRegistry REGISTRY = registry(new JsonDocuments("true", new LinkedHashMap<>()));
     }
@@ -123,7 +124,7 @@ final class JsonSchema implements ParsedSchema {
             if (!faults.isEmpty()) throw new IllegalArgumentException(faults);
         } catch (SchemaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
-        } catch (JsonEffort.TooInvolved e) {
+        } catch (JsonEffort.TooComplex e) {
             throw new IllegalArgumentException("validating the value against the schema takes too many steps");
         } catch (StackOverflowError e) {
             throw new IllegalArgumentException(
@@ -144,7 +145,7 @@ final class JsonSchema implements ParsedSchema {
         @Override
         public void evaluationPathAddLast(String keyword) {
             effort.spend(STEPS_PER_KEYWORD);
-            if (getErrors().size() > FAULTS_MAX) throw new JsonEffort.TooInvolved();
+            if (getErrors().size() > FAULTS_MAX) throw new JsonEffort.TooComplex();
             super.evaluationPathAddLast(keyword);
         }
     }
@@ -161,7 +162,7 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public List<String> whyUnreadable(ParsedSchema writer, boolean isLenient) {
-        return JsonNarrowings.of(documents.root(), ((JsonSchema) writer).documents.root(), isLenient);
+        return JsonCompatibility.of(documents.root(), ((JsonSchema) writer).documents.root(), isLenient);
     }
 
     @Override

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import moldau.registry.json.MemoryMeter;
 
-/// A schema that its format's library has understood, with all that it refers to. For any thread.
+/// A parsed schema with all its references. Thread-safe.
 ///
-/// What does not fit is an `IllegalArgumentException` that says where and why.
+/// Invalid input causes an `IllegalArgumentException` that says where and why.
 public interface ParsedSchema {
-    /// As it is kept.
+    /// Returns the text that the registry stores.
     ///
-    /// @param normalize whether what may stand in any order is put into one
+    /// @param normalize whether to sort the elements whose order has no meaning
     String text(boolean normalize);
 
-    /// Two schemas with the same references are one if this is equal.
+    /// Returns a key for comparison. Two schemas with the same references and the same key are the same schema.
     default String identity(boolean normalize) {
         return text(normalize);
     }
@@ -36,14 +36,13 @@ public interface ParsedSchema {
         return false;
     }
 
-    /// As clients ask for it by `?format=`.
-    ///
-    /// @return null if it has no such form
+    /// Returns the schema in the form that the query parameter `format` names, or null if it has no such form.
     default String formatted(String format) {
         return null;
     }
 
-    /// What is asked of new schemas only: those that another registry has let in stay usable.
+    /// Applies the checks that only new schemas must pass, so that those which another registry has accepted stay
+    /// usable.
     default void checkNew() {}
 
     /// Why a reader of this schema cannot read all that a writer of the other one may write; empty if it can.
@@ -69,9 +68,9 @@ public interface ParsedSchema {
         return Map.of();
     }
 
-    /// The message of Protobuf that a payload says it is, for [#fields]; null in other formats.
+    /// Returns the name of the Protobuf message in a payload, or null for other formats.
     ///
-    /// @param payload as for [#decode], but its position stays
+    /// @param payload as for [#decode], but its position is not changed
     default String messageOf(ByteBuffer payload) {
         return null;
     }
@@ -90,25 +89,26 @@ public interface ParsedSchema {
         return null;
     }
 
-    /// Whether all of it is one string of Avro, as keys often are: people write that without quotes.
+    /// Whether the whole schema is Avro's `string`, as is common for keys. Such a value is typed and shown without
+    /// quotes.
     default boolean isString() {
         return false;
     }
 
-    /// What follows the id in a key or a value, as [moldau.registry.json.PlainJson] writes it.
+    /// Decodes the bytes after the schema id into a value that [moldau.registry.json.PlainJson] can write.
     default Object decode(ByteBuffer payload) {
         return decode(payload, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
     }
 
-    /// @param meter is told what the value takes, and its JSON as text
+    /// @param meter is charged for the memory of the decoded value and of its JSON text
     Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter);
 
-    /// The way back.
+    /// Encodes a JSON value, as the inverse of [#decode].
     ///
-    /// @param message of Protobuf; null for the first
+    /// @param message the Protobuf message's name; null for the first
     byte[] encode(Object value, String message);
 
-    /// As above. Only Avro has spellings that cannot be told apart.
+    /// Encodes a JSON value in the given spelling. Only Avro needs to be told the spelling.
     default byte[] encode(Object value, String message, JsonSpelling spelling) {
         return encode(value, message);
     }

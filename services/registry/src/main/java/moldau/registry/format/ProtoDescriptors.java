@@ -45,12 +45,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import kotlin.ranges.IntRange;
 
-/// From the text that Wire parses to the descriptor that `protoc` makes of it. There is one difference: the entry
-/// types of maps come after the declared messages, because records count only the messages that the text declares.
+/// Converts a `.proto` file that the Wire library has parsed into the descriptor that `protoc` would produce. There is
+/// one difference: the entry types of maps come after the declared messages, because the message indexes in records
+/// count only declared messages.
 final class ProtoDescriptors {
     private static final Set<String> SCALARS = Set.of("double", "float", "int32", "int64", "uint32", "uint64",
             "sint32", "sint64", "fixed32", "fixed64", "sfixed32", "sfixed64", "bool", "string", "bytes");
-    /// `protoc` stops at 32. Printing a file takes time by the cube of its depth.
+    /// The nesting limit of messages, since printing a file takes cubic time in its depth. `protoc` allows only 32
+    /// levels.
     private static final int NESTING_MAX = 100;
     /// What Wire makes of `max` in a range.
     private static final int FIELD_NUMBER_MAX = (1 << 29) - 1;
@@ -266,7 +268,8 @@ final class ProtoDescriptors {
         }
     }
 
-    /// Writes down what linking found. Without a type, a client would read an enum or a message as a double.
+    /// Copies the resolved types into the descriptor. Without a type, a client would read an enum or a message as a
+    /// double.
     private void complete(FileDescriptor linked) {
         for (Descriptor each : linked.getMessageTypes()) complete(file.getMessageTypeBuilder(each.getIndex()), each);
         for (FieldDescriptor each : linked.getExtensions()) complete(file.getExtensionBuilder(each.getIndex()), each);

@@ -18,19 +18,19 @@ import moldau.base.Printable;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
-/// Protobuf's own mapping to JSON, less the cases in which its library would give another value without a word.
+/// Protobuf's standard JSON mapping, with corrections for the cases in which the library would silently change a value.
 final class ProtoJson {
-    /// What the library's objects take for one message within a message.
+    /// The estimated memory of one parsed nested message.
     private static final int MESSAGE_BYTES = 160;
-    /// What they take for each byte of a message with long fields.
+    /// The estimated memory per payload byte of a parsed message with long fields.
     private static final int BYTES_PER_BYTE = 8;
     private static final int SHORT_LENGTH_MAX = 8;
     private static final BigDecimal BELOW_ANY_DOUBLE = new BigDecimal("-1e-400");
 
     private ProtoJson() {}
 
-    /// About what the library takes to parse these bytes, which it does in one go. Short messages within them cost most
-    /// for their size, so each byte that could be the length of one counts as one.
+    /// Estimates the memory for parsing a payload, which cannot be metered while it runs. Short nested messages cost
+    /// most for their size, so each byte that could be the length of one is counted as a message.
     static long messageBytes(ByteBuffer payload) {
         long bytes = (long) payload.remaining() * BYTES_PER_BYTE;
         for (int i = payload.position(); i < payload.limit(); i++) {
@@ -43,7 +43,7 @@ final class ProtoJson {
             throws IOException {
         checkTypes(message);
         var text = new BoundedJson(meter);
-        // Without the fields that have their default, `value.count = 0` would find nothing.
+        // Print default values too, or a search for `value.count = 0` would find nothing.
         JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
         JsonFormat.Printer spelled = spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer;
@@ -56,11 +56,13 @@ final class ProtoJson {
         }
     }
 
-    /// The library puts a field of another type aside, so that it would be shown with its default.
+    /// Rejects fields with the wrong wire type. The library treats them as unknown fields, and would show their
+    /// defaults.
     private static void checkTypes(Message message) {
         for (int number : message.getUnknownFields().asMap().keySet()) {
             FieldDescriptor field = message.getDescriptorForType().findFieldByNumber(number);
-            // In proto2 a later value of an enum is put aside too, and shown as missing.
+            // In proto2, an unknown enum value also becomes an unknown field. That is valid, and it is shown as
+            // missing.
             if (field == null || field.legacyEnumFieldTreatedAsClosed()) continue;
             throw new IllegalArgumentException(field.getFullName() + " is not a valid " + ProtoNormalForm.type(field));
         }
@@ -83,7 +85,8 @@ final class ProtoJson {
         return message.buildPartial();
     }
 
-    /// The library would take the double `-0.0` for zero. It keeps the sign of a number that is too small for a double.
+    /// Replaces each double `-0.0` with a negative number that underflows. The library would drop the sign of the
+    /// former, but keeps that of the latter.
     private static Object signed(Descriptor type, Object value) {
         if (type.getFullName().equals("google.protobuf.DoubleValue")) return signed(type.getFields().getFirst(), value);
         if (!(value instanceof Map<?, ?> given) || ProtoTypes.isWellKnown(type)) return value;
@@ -108,7 +111,7 @@ final class ProtoJson {
         return isNegativeZero && field.getType() == FieldDescriptor.Type.DOUBLE ? BELOW_ANY_DOUBLE : value;
     }
 
-    /// The library would write the 30th of February as a day in March.
+    /// Rejects invalid timestamps. The library would turn the 30th of February into a day in March.
     private static void checkValues(Descriptor type, Object value) {
         if (type.getFullName().equals("google.protobuf.Timestamp") && value instanceof String text) {
             try {
@@ -129,7 +132,8 @@ final class ProtoJson {
         }
     }
 
-    /// A message of no bytes is printed with all its fields, and the library bounds the depth anew within each `Any`.
+    /// Limits the size and depth of the printed JSON. Even an empty message prints all its fields, and the library's
+    /// own depth limit restarts inside each `Any`.
     private static final class BoundedJson implements Appendable {
         private final StringBuilder all = new StringBuilder();
         private boolean isQuoted;
@@ -141,7 +145,7 @@ final class ProtoJson {
             this.meter = meter;
         }
 
-        /// The limit of size is for all the messages that are printed.
+        /// Prints a message and parses the JSON. All calls share one size limit.
         Object print(JsonFormat.Printer printer, Message message) throws IOException {
             int start = all.length();
             isQuoted = false;

@@ -41,7 +41,7 @@ final class ProtoNormalForm {
         return ProtoSource.of(ordered(file.described(), order), entries, new ProtoOptions(file.linked()));
     }
 
-    /// Only what decides how a message is read.
+    /// Returns the normal form of only the types, without options, reserved numbers, extensions and services.
     static String ofTypes(ProtoFile file) {
         return ProtoSource.of(ordered(file.described(), EnumOrder.SORTED), ProtoSource.Entries.HIDDEN, null);
     }
@@ -86,7 +86,7 @@ final class ProtoNormalForm {
                 sorted(values.subList(1, values.size()), it -> it.getNumber()).stream()).toList();
     }
 
-    /// As a `.proto` file has it, with the package.
+    /// Returns a field's type as a `.proto` file spells it, fully qualified.
     static String type(FieldDescriptor field) {
         if (field.isMapField()) {
             return field.getMessageType().getFields().stream().map(ProtoNormalForm::type)

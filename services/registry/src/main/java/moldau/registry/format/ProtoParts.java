@@ -142,7 +142,8 @@ final class ProtoParts {
         return held != null && held.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
     }
 
-    /// A schema may declare a message of this name by itself, with other fields.
+    /// Whether this is the real `Any`. Its fields are checked, because a schema may declare its own message with that
+    /// name.
     private static boolean isAny(Descriptor type) {
         return type.getName().equals("Any") && type.getFields().stream()
                 .map(each -> each.getNumber() + (each.isRepeated() ? "[]" : " ") + each.getType()).toList()

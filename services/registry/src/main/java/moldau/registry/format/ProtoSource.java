@@ -43,7 +43,7 @@ final class ProtoSource {
         this.options = options;
     }
 
-    /// @return null if a text was sent
+    /// Parses a descriptor in Base64. Returns null if `sent` is the text of a `.proto` file.
     static FileDescriptorProto descriptor(String sent) {
         if (!BASE64.matcher(sent.strip()).matches()) return null;
         FileDescriptorProto file;

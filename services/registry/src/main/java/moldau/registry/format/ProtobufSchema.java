@@ -103,7 +103,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public List<String> whyUnreadable(ParsedSchema writer) {
-        return ProtoBreaks.of(file, ((ProtobufSchema) writer).file);
+        return ProtoCompatibility.of(file, ((ProtobufSchema) writer).file);
     }
 
     @Override
@@ -177,15 +177,14 @@ final class ProtobufSchema implements ParsedSchema {
         }
     }
 
-    /// Moves the payload behind what names its message.
+    /// Returns the payload's message type, and advances the buffer past the name or indexes that identify it.
     private Descriptor type(ByteBuffer payload) throws IOException {
         Descriptor named = named(payload);
         return named == null ? indexed(payload) : named;
     }
 
-    /// Apicurio's serializer begins with a small message instead, whose one field is the name.
-    ///
-    /// @return null if this payload does not; else it is moved behind that
+    /// Reads the prefix of Apicurio's serializer, a small message that holds the type's name, and advances the buffer
+    /// past it. Returns null if the payload has no such prefix.
     private Descriptor named(ByteBuffer payload) {
         int at = payload.position();
         int length = payload.remaining() < 3 ? -1 : payload.get(at + 2);
@@ -198,11 +197,11 @@ final class ProtobufSchema implements ParsedSchema {
         return message;
     }
 
-    /// Moves the payload behind the indexes.
+    /// Reads Confluent's message indexes, and advances the buffer past them.
     private Descriptor indexed(ByteBuffer payload) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(payload);
         int count = in.isAtEnd() ? 0 : in.readSInt32();
-        // The serializer of kafkajs writes none, so that what was read is the tag of a field.
+        // The serializer of kafkajs writes no indexes, so the first byte may be a field's tag instead.
         boolean mayBeTag = payload.hasRemaining() && (payload.get(payload.position()) & 0xff) >= FIRST_TAG;
         Descriptor message = null;
         for (int i = 0; i < Math.max(1, count); i++) {

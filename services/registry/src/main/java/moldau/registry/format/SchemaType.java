@@ -13,10 +13,10 @@ public enum SchemaType {
         throw new IllegalArgumentException("the schema type must be AVRO, JSON or PROTOBUF, not '" + name + "'");
     }
 
-    /// Reads nothing but what it is given: no file and no address.
+    /// Parses a schema without reading any file or URL.
     ///
-    /// @param references texts of all that it needs, by the names it knows them by, each after those that it needs
-    /// @throws IllegalArgumentException if it is no schema of this type
+    /// @param references the texts of all referenced schemas by reference name, each after its own dependencies
+    /// @throws IllegalArgumentException if the text is not a valid schema of this type
     public ParsedSchema parse(String text, SequencedMap<String, String> references) {
         if (text.isBlank()) throw new IllegalArgumentException("the schema is empty");
         try {

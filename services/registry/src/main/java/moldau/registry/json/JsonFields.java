@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 
-/// An object of JSON. A field of another kind than is asked for is an `IllegalArgumentException` that names it; one
-/// that is null is as good as missing.
+/// Typed access to a JSON object. A field of the wrong type causes an `IllegalArgumentException` that names it. A null
+/// field counts as missing.
 public record JsonFields(Map<String, Object> all) {
     @SuppressWarnings("unchecked")
     public static JsonFields of(Object value) {
@@ -35,7 +35,7 @@ public record JsonFields(Map<String, Object> all) {
         return number(name, 0);
     }
 
-    /// Digits in quotes will do.
+    /// Returns an integer field, which may also be a string of digits, or `otherwise` if it is missing.
     public int number(String name, int otherwise) {
         if (!has(name)) return otherwise;
         try {
@@ -50,12 +50,12 @@ public record JsonFields(Map<String, Object> all) {
         return has(name) && as(Boolean.class, name, "true or false");
     }
 
-    /// Empty if it is missing.
+    /// Returns an object field, or an empty object if it is missing.
     public JsonFields object(String name) {
         return has(name) ? of(as(Map.class, name, "an object")) : new JsonFields(Map.of());
     }
 
-    /// Empty if it is missing.
+    /// Returns a field that is a list of objects, or an empty list if it is missing.
     public List<JsonFields> objects(String name) {
         List<?> list = has(name) ? as(List.class, name, "a list") : List.of();
         return list.stream().map(JsonFields::of).toList();

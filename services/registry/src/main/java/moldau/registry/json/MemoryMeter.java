@@ -1,10 +1,10 @@
 package moldau.registry.json;
 
-/// Is told of memory before it is taken for a record, and throws if there is none. A node limits by it what decoding
-/// takes, of which a record's size says little.
+/// Is called before memory is allocated for a record, and throws if none is available. A node uses it to limit
+/// decoding, whose memory can far exceed the record's size.
 @FunctionalInterface
 public interface MemoryMeter {
-    /// For a program of its own, whose heap is its own business.
+    /// No limit, for code that does not share a broker's heap.
     MemoryMeter UNLIMITED = _ -> { };
 
     void need(long bytes);

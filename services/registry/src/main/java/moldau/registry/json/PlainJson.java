@@ -22,17 +22,17 @@ import tools.jackson.core.json.JsonReadFeature;
 /// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. The parser bounds depth and
 /// sizes.
 public final class PlainJson {
-    /// What a number, a string or the entry of a map takes in a tree, beside its characters.
+    /// The estimated memory of a parsed number, string or map entry, without its characters.
     public static final int VALUE_BYTES = 56;
-    /// What a map or a list takes beside its entries.
+    /// The estimated memory of a parsed map or list, without its entries.
     public static final int CONTAINER_BYTES = 112;
 
     private static final JsonFactory STRICT = new JsonFactory();
     private static final JsonFactory COMMENTED = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
-    /// Reckoning with `1e999999999` would take minutes.
+    /// Larger exponents are rejected, because arithmetic with `1e999999999` would take minutes.
     private static final int EXPONENT_MAX = 10_000;
-    /// The parser's advice is for programmers who configure it.
+    /// Matches the hints for programmers in Jackson's error messages, which are removed for users.
     private static final Pattern ADVICE = Pattern.compile(
             "(?s)(: enable `| \\((not recognized as|start marker at|for \\w+ starting at|consider)).*");
 
@@ -43,12 +43,12 @@ public final class PlainJson {
         return read(STRICT, text);
     }
 
-    /// As [#read], passing over comments as Java has them.
+    /// Like [#read], but allows Java-style comments.
     public static Object readCommented(String text) {
         return read(COMMENTED, text);
     }
 
-    /// About the most that [#read] takes for this text in UTF-8, found without parsing it. Depending on the number of
+    /// Estimates the most memory that [#read] needs for this UTF-8 text, without parsing it. Depending on the number of
     /// values, that is between two and fifty times the size of the text.
     public static long treeBytes(byte[] json) {
         long bytes = 2L * json.length;
@@ -114,7 +114,7 @@ public final class PlainJson {
         throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
     }
 
-    /// Without blanks. Numbers of any class are taken; those that JSON does not have become texts.
+    /// Returns compact JSON. Numbers of any class are accepted; NaN and the infinities become strings.
     public static String write(Object value) {
         var text = new StringWriter();
         try (JsonGenerator json = STRICT.createGenerator(ObjectWriteContext.empty(), text)) {
@@ -142,7 +142,7 @@ public final class PlainJson {
         return escaped == null ? json : escaped.append(json, copied, json.length()).toString();
     }
 
-    /// To any format that Jackson writes.
+    /// Writes a value to a Jackson generator of any format.
     public static void write(JsonGenerator json, Object value) {
         switch (value) {
             case null -> json.writeNull();
@@ -175,7 +175,7 @@ public final class PlainJson {
         return sorted;
     }
 
-    /// An object of names and values in turn, without those whose value is null. It may be added to.
+    /// Builds a mutable object from alternating names and values. Null values are left out.
     public static Map<String, Object> object(Object... pairs) {
         var object = new LinkedHashMap<String, Object>();
         for (int i = 0; i < pairs.length; i += 2) if (pairs[i + 1] != null) object.put((String) pairs[i], pairs[i + 1]);

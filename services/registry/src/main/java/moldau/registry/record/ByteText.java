@@ -32,7 +32,7 @@ public final class ByteText {
         return utf8(bytes);
     }
 
-    /// Such as `0x00ff`.
+    /// Returns the bytes in hexadecimal, such as `0x00ff`.
     public static String hex(byte[] bytes) {
         return "0x" + HexFormat.of().formatHex(bytes);
     }

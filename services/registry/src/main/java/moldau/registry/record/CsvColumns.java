@@ -32,7 +32,7 @@ public final class CsvColumns {
     private final boolean isChosen;
     private long nameChars;
 
-    /// Begins with the records' own parts; [#widen] adds the others.
+    /// Starts with the timestamp, partition, offset and key. [#widen] adds the other columns.
     public CsvColumns() {
         for (String each : RECORD_PARTS) columns.put(each, FieldPath.of(each));
         isChosen = false;
@@ -92,7 +92,7 @@ public final class CsvColumns {
                 && ExportedCell.keeps(record.object());
     }
 
-    /// Whether the row of this record holds all of it that was asked for.
+    /// Whether the columns can represent this record without loss. Always true if the user has chosen them.
     public boolean holds(RecordFields record) {
         return isChosen || additions.containsAll(cells(record).keySet());
     }
@@ -112,7 +112,7 @@ public final class CsvColumns {
 
     public String row(RecordFields record) {
         var row = new ArrayList<>(columns.size());
-        // An import recognizes an export by its offsets. No other reader has a use for marked texts.
+        // Escape cells for a later import only if there is an offset column, by which the import recognizes an export.
         boolean isForImport = columns.containsKey(OFFSET);
         columns.forEach((name, path) -> {
             Object cell = name.equals(HEADERS) ? ExportedBytes.ofHeaders(record.record().headers())

@@ -2,7 +2,7 @@ package moldau.registry.record;
 
 import moldau.registry.rule.RegistryError;
 
-/// What became of a key or a value that was no plain text.
+/// The result of decoding a key or a value that is not plain text.
 public sealed interface Decoded {
     /// @param text JSON, or the string that a schema of one string stands for
     /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR`, `MSGPACK`, or the name of the [ReadAs] that was chosen
@@ -22,10 +22,10 @@ public sealed interface Decoded {
         }
     }
 
-    /// It names a schema that there is not, or does not fit the one that it names. Such may be any bytes.
-    /// Or it is not what the reader has chosen to read it as.
+    /// The bytes name an unknown schema or do not match their schema, which arbitrary binary data may do by chance. Or
+    /// they are not in the format that the user has chosen.
     record Undecodable(String why) implements Decoded {}
 
-    /// The registry does not answer, or does not tell this user.
+    /// The registry is unavailable, or refuses this user the schema.
     record Unanswered(RegistryError why) implements Decoded {}
 }

@@ -6,11 +6,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/// What a number since 1970 counts. The number does not say it, so whoever goes by its size has to tell the user.
+/// The unit of a numeric timestamp since 1970. Code that guesses the unit from the number's magnitude has to tell the
+/// user.
 public enum EpochUnit {
     SECONDS, MILLISECONDS, MICROSECONDS, NANOSECONDS;
 
-    /// This many seconds end in the year 5138, and this many milliseconds in 1973.
+    /// The threshold for guessing a unit: as seconds this number is in the year 5138, and as milliseconds in 1973.
     private static final BigDecimal USUAL_SECONDS_MAX = BigDecimal.valueOf(100_000_000_000L);
     /// The start of the year 10000.
     private static final BigDecimal SECONDS_MAX = BigDecimal.valueOf(253_402_300_800L);
@@ -32,7 +33,7 @@ public enum EpochUnit {
         return null;
     }
 
-    /// The unit in which a number is a time of our era; null if there is none.
+    /// Returns the unit in which a number is a time between 1990 and 2100, or null if there is none.
     public static EpochUnit likelyOf(BigDecimal number) {
         EpochUnit unit = bySize(number);
         if (unit == null) return null;

@@ -18,7 +18,7 @@ public final class ExportedBytes {
 
     private ExportedBytes() {}
 
-    /// @return null for null
+    /// Returns the CSV cell for these bytes, or null if they are null.
     static String of(byte[] bytes) {
         if (bytes == null) return null;
         String text = ByteText.text(bytes);
@@ -26,7 +26,7 @@ public final class ExportedBytes {
         return looksBinary(text) ? "'" + text : text;
     }
 
-    /// The way back.
+    /// Converts an exported cell back to its bytes.
     public static byte[] bytes(String cell) {
         if (!looksBinary(cell)) return cell.getBytes(StandardCharsets.UTF_8);
         return cell.startsWith(PREFIX) ? HexFormat.of().parseHex(cell, PREFIX.length(), cell.length())
@@ -58,7 +58,7 @@ public final class ExportedBytes {
         return bytes;
     }
 
-    /// The way back, also from the object in which `moldau sql` shows headers.
+    /// Parses exported headers, or the object in which `moldau sql` shows headers.
     ///
     /// @throws IllegalArgumentException if the cell holds no headers
     public static List<Header> headers(String cell) {

@@ -26,7 +26,7 @@ public final class ExportedCell {
         return holdsStructure(text) ? "'" + text : text.replace('\0', REPLACEMENT);
     }
 
-    /// Whether a cell gives this field back as it is.
+    /// Whether this field survives an export and an import unchanged.
     static boolean keeps(Object field) {
         return switch (field) {
             case BigDecimal number -> isNumber(number.toPlainString());

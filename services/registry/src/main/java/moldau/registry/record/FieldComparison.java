@@ -110,7 +110,7 @@ final class FieldComparison implements Predicate<RecordFields> {
         return text.compareTo(other);
     }
 
-    /// Whether a text is spelled as this time is, as far as it goes, such as `2026-03`.
+    /// Whether `text` has the format of a prefix of `time`, such as `2026-03`.
     private static boolean isBeginningOf(String time, String text) {
         return text.length() >= YEAR_DIGITS && shape(time).startsWith(shape(text));
     }

@@ -25,7 +25,7 @@ public final class LatestSchemas {
         this.isFixed = isFixed;
     }
 
-    /// Asks once for each topic, so that all threads of a query read by the same version.
+    /// Looks up each topic's latest schema once, so that all threads of a query use the same version.
     public static LatestSchemas fixed(Supplier<RegistryClient> registry) {
         return new LatestSchemas(registry, true);
     }
@@ -66,7 +66,7 @@ public final class LatestSchemas {
         }
     }
 
-    /// What the reader has to know if the registry has refused a schema; null if it has not.
+    /// Returns a warning for the user if a latest schema could not be read, and otherwise null.
     public synchronized String remark() {
         return refusal == null ? null : "older records lack the defaults and aliases of the latest schema, which"
                 + " cannot be read: " + Printable.escape(refusal);

@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import moldau.base.Printable;
 import moldau.registry.format.DataType;
 
-/// Checks the numbers that an input has where a schema declares a date or a timestamp. Avro would take any of them for
-/// its own count, so that Unix seconds became a day in January 1970. For one thread.
+/// Checks numeric input for fields that a schema declares as dates or timestamps. Avro would read any number in the
+/// field's own unit, so that Unix seconds would become a day in January 1970. Not thread-safe.
 public final class NumericTimes {
     private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(9999, 12, 31).toEpochDay());
-    /// Databases write this for a date that never comes.
+    /// Databases use this number of days for an infinite date.
     private static final BigDecimal NEVER = BigDecimal.valueOf(Integer.MAX_VALUE);
 
     private final EpochUnit given;

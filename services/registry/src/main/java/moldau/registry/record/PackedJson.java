@@ -27,8 +27,8 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.dataformat.cbor.CBORFactory;
 
-/// CBOR and MessagePack, which need no schema. Nothing marks them: bytes are taken for one if they are one map of it,
-/// to their very end. No text begins as such a map does.
+/// Detects, decodes and encodes CBOR and MessagePack. They have no schema and no magic byte, so bytes count as such if
+/// they parse as exactly one map. No text begins as such a map does.
 public final class PackedJson {
     private static final int DEPTH_MAX = 200;
     /// The longest of the usual binary ids is a digest of 512 bits.
@@ -46,18 +46,19 @@ public final class PackedJson {
         return json -> Msgpack.write(narrowed(PlainJson.read(json)));
     }
 
-    /// @return null if it is neither
+    /// Decodes the bytes as CBOR or MessagePack. Returns null if they are neither.
     static Decoded recognize(byte[] bytes, MemoryMeter meter) {
         int first = bytes.length < 3 ? 0 : bytes[0] & 0xff;
         boolean isMsgpack = first > 0x80 && first <= 0x8f || (first == 0xde || first == 0xdf) && bytes[1] >= 0;
         if (!isMsgpack && (first <= 0xa0 || first > 0xbf)) return null;
-        // One byte can be a whole value, which becomes a few characters, and in MessagePack a part of a tree first.
+        // In the worst case each byte is a value, which becomes several characters and, for MessagePack, a node of a
+        // tree.
         meter.need((long) bytes.length * (isMsgpack ? PlainJson.VALUE_BYTES : PlainJson.VALUE_BYTES / 2));
         try {
             return isMsgpack ? new Decoded.Text(PlainJson.write(Msgpack.read(bytes)), "MSGPACK", 0, true)
                     : new Decoded.Text(Cbor.read(bytes), "CBOR", 0, true);
         } catch (IOException | RuntimeException e) {
-            // Other bytes fail in whichever way the library has for what it meets.
+            // The bytes are in another format, for which the libraries throw all kinds of exceptions.
             return null;
         }
     }
@@ -76,7 +77,7 @@ public final class PackedJson {
         }
     }
 
-    /// Numbers as programs have them: of 64 bits, whole or not.
+    /// Converts all numbers in a value to 64-bit integers or doubles.
     private static Object narrowed(Object value) {
         if (value instanceof List<?> list) return list.stream().map(PackedJson::narrowed).toList();
         if (value instanceof Map<?, ?> map) {
@@ -126,7 +127,8 @@ public final class PackedJson {
             }
         }
 
-        /// The library's own `unpackValue` makes room for as much as the bytes say will follow.
+        /// Reads one value. The library's `unpackValue` is avoided, because it allocates whatever length the input
+        /// claims.
         private static Object read(MessageUnpacker in, int size, int depth) throws IOException {
             if (depth > DEPTH_MAX) throw new IOException("too deep");
             return switch (in.getNextFormat().getValueType()) {

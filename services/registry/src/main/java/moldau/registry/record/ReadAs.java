@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
-/// What the bytes of a key or a value are taken for. A record does not say which serializer wrote it, so the reader
-/// may. The console, `moldau consume` and `moldau sql` all offer these choices, through [RecordDecoder#readAs].
+/// The format in which a key or a value is decoded. A record does not say which serializer wrote it, so the user can
+/// choose. The console, `moldau consume` and `moldau sql` all offer these choices, through [RecordDecoder#readAs].
 public enum ReadAs {
     /// By its schema if it names one, as CBOR or MessagePack if it is one, and otherwise as it is.
     AUTO,
@@ -32,7 +32,8 @@ public enum ReadAs {
     private static final Pattern UUID_TEXT = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final int UUID_BYTES = 16;
     private static final int UUID_CHARS = 36;
-    /// A byte becomes up to two characters, which stand in a buffer, in a string, and in the bytes made of that.
+    /// The memory per input byte. It becomes up to two characters, each held in a buffer, in a string, and as encoded
+    /// bytes.
     private static final int MEMORY_PER_BYTE = 6;
 
     /// The choices as people write them.

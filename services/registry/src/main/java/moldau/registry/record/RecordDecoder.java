@@ -26,13 +26,12 @@ import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SubjectNames;
 import moldau.wire.batch.SchemaMark;
 
-/// Keys and values as JSON: those that name a schema by what the registry has, and CBOR and MessagePack by
-/// themselves, unless [#readAs] says otherwise. The registry is asked when a first record names a schema.
-/// For one thread.
+/// Decodes keys and values to JSON: with the registry's schema if they name one, and otherwise as CBOR or MessagePack,
+/// unless [#readAs] chooses a format. The registry is first contacted when a record names a schema. Not thread-safe.
 public final class RecordDecoder {
     private static final int SCHEMAS_MAX = 200;
     private static final String AVRO = "AVRO";
-    /// What was not to be had is asked for again after this.
+    /// How long a failed schema lookup is cached before it is retried.
     private static final Duration DOUBT = Duration.ofSeconds(10);
 
     /// @param guid null if the record names an id
@@ -58,12 +57,13 @@ public final class RecordDecoder {
     private final MemoryMeter meter;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Named, Reference<Evolution>> evolutions = new HashMap<>();
-    /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
+    /// The last failure of an unavailable registry, or null. It applies to all ids for a while, so that each does not
+    /// wait for its own timeout.
     private Found silence;
     private ParsedSchema lastSchema;
     private ParsedSchema lastReaderSchema;
     private String lastMessage;
-    /// Null if nobody watches.
+    /// The callback of [#watchedBy], or null.
     private Consumer<Object> watcher;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
@@ -72,7 +72,7 @@ public final class RecordDecoder {
         this(registry, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
     }
 
-    /// @param meter is told what decoding a record and reading its fields take
+    /// @param meter is charged for the memory of decoding a record and reading its fields
     public RecordDecoder(RegistryClient registry, JsonSpelling spelling, MemoryMeter meter) {
         this.spelling = spelling;
         this.meter = meter;
@@ -87,7 +87,7 @@ public final class RecordDecoder {
         return this;
     }
 
-    /// @param values is shown what a schema has decoded, before that becomes text
+    /// @param values receives each value that was decoded with a schema, before it is converted to text
     public RecordDecoder watchedBy(Consumer<Object> values) {
         watcher = values;
         return this;
@@ -122,7 +122,7 @@ public final class RecordDecoder {
         return lastSchema;
     }
 
-    /// The schema by which the last value has evolved; null if it has not.
+    /// Returns the reader schema to which the last value was converted, or null if it was not converted.
     public ParsedSchema lastReaderSchema() {
         return lastReaderSchema;
     }
@@ -201,7 +201,8 @@ public final class RecordDecoder {
                 NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text, null);
     }
 
-    /// Of the values of [#lastSchema]; null if the registry is away, as `silence` then says.
+    /// Returns the conversion from [#lastSchema] to the topic's latest schema. Returns null if the registry is
+    /// unavailable, with the failure in `silence`.
     private Evolution evolution(Named named, LatestSchemas latest, String topic) {
         Reference<Evolution> kept = evolutions.get(named);
         Evolution evolution = kept == null ? null : kept.get();
@@ -217,7 +218,7 @@ public final class RecordDecoder {
         return evolution;
     }
 
-    /// Also sets [#lastSchema].
+    /// Looks up a schema in the cache or the registry, and sets [#lastSchema].
     private Found find(Named named) {
         Found found = schemas.get(named);
         lastSchema = found == null || found.schema == null ? null : found.schema.get();

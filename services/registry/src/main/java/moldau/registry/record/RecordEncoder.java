@@ -11,7 +11,7 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.wire.batch.SchemaMark;
 
-/// Makes a key or a value of JSON, as a serializer would have written it.
+/// Encodes JSON as a key or a value, as a serializer would.
 @FunctionalInterface
 public interface RecordEncoder {
     /// @throws IllegalArgumentException saying where it does not fit
@@ -22,7 +22,7 @@ public interface RecordEncoder {
         return Map.of();
     }
 
-    /// As below, for a caller that shows the record afterwards, and so needs no notices about its times.
+    /// Creates an encoder that gives no notices about numeric times, for a caller that shows the record afterwards.
     static RecordEncoder of(RegistryClient registry, String schema, String message) {
         return of(registry, schema, message, new NumericTimes(null, _ -> { }));
     }

@@ -22,7 +22,7 @@ public final class RecordFields {
     private Object key = UNPARSED;
     private Object value = UNPARSED;
     private Object writtenValue = UNPARSED;
-    /// Null unless it was decoded; so is `decodedValue`.
+    /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
 
@@ -31,7 +31,7 @@ public final class RecordFields {
         this(record, MemoryMeter.UNLIMITED);
     }
 
-    /// @param meter is told what parsing takes
+    /// @param meter is charged for the memory of parsing
     public RecordFields(Received record, MemoryMeter meter) {
         this.meter = meter;
         this.record = record;
@@ -45,12 +45,12 @@ public final class RecordFields {
         return fields;
     }
 
-    /// The key as it is encoded again, with the names of the branches of its unions.
+    /// Returns the key in a form that encodes to the same bytes again, which includes the names of union branches.
     byte[] exactKey() {
         return decodedKey == null ? record.key() : decodedKey.text().getBytes(StandardCharsets.UTF_8);
     }
 
-    /// As [#exactKey].
+    /// Like [#exactKey], for the value.
     byte[] exactValue() {
         return decodedValue == null ? record.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
     }
@@ -64,7 +64,8 @@ public final class RecordFields {
         return decodedValue != null && decodedValue.evolved() != null;
     }
 
-    /// Whether the value's fields would be encoded to another value than this one.
+    /// Whether the fields alone would not restore the decoded value, because it is a scalar or has named union
+    /// branches.
     boolean isMoreThanItsFields() {
         if (decodedValue == null) return false;
         Decoded.Text read = decodedValue.forFields();
@@ -106,7 +107,7 @@ public final class RecordFields {
         return object().keySet();
     }
 
-    /// The names of the value's first single values at every level, as a [FieldPath] spells them.
+    /// Returns the [FieldPath] names of the value's first `countMax` leaf fields.
     public List<String> paths(int countMax) {
         var paths = new LinkedHashSet<String>();
         object().forEach((name, each) -> addPaths(name, each, paths, countMax));

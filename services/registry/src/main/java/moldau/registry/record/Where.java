@@ -23,7 +23,8 @@ public final class Where implements Predicate<Received> {
             "`[^`]+`|(?:key|value|header)\\.[^\\s=<>!]+|[\\p{L}_@$][\\p{L}\\p{N}_@$.*-]*";
     private static final Pattern COMPARISON = Pattern.compile(
             "(" + NAME + ")(?:\\s*(==|<>|!=|>=|<=|=|>|<)|\\s+((?i:contains))\\b)\\s*(.+)", Pattern.DOTALL);
-    /// What people write when they mean a comparison that does not exist here.
+    /// Matches unsupported comparison syntax, such as SQL's `like`, so that it gets an error and is not searched for as
+    /// text.
     private static final Pattern OTHER_SYNTAX = Pattern.compile("(?is)(?:not\\s|[(!])[^\"']*[=<>].*"
             + "|(?:" + NAME + ")\\s*(?:[=<>~]|![=~]).*|[\\p{L}_][\\p{L}\\p{N}_ ]*\\s[=<>!]+\\s.*"
             + "|(?:" + NAME + ")\\s+(?:not\\s+)?(?:i?like\\s+[\"'].*|in\\s*[(\\[].*|between\\s+[\\d\"'].*"

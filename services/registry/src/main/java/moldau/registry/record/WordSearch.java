@@ -15,7 +15,7 @@ final class WordSearch {
         this.word = word.toLowerCase(Locale.ROOT);
     }
 
-    /// @param text null for none
+    /// Whether the text contains the word. Returns false for null.
     boolean isIn(String text) {
         return text != null && (isSpelledIn(text) || text.indexOf('\\') >= 0 && isSpelledIn(unescaped(text)));
     }

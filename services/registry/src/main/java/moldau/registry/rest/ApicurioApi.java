@@ -44,7 +44,8 @@ final class ApicurioApi {
         }
     }
 
-    /// With the fields of both APIs; their clients tell errors apart by `name`.
+    /// Returns an error response with the fields of both Apicurio v2 and v3. Their clients distinguish errors by
+    /// `name`.
     static RestResponse refusal(RegistryError error) {
         String name = switch (error.code()) {
             case RegistryError.NO_SUBJECT, RegistryError.NO_SCHEMA -> "ArtifactNotFoundException";
@@ -66,7 +67,7 @@ final class ApicurioApi {
         return group.isEmpty() || group.equals(DEFAULT_GROUP) ? artifact : group + ":" + artifact;
     }
 
-    /// Null for the default one.
+    /// Returns a subject's Apicurio group, or null for the default group.
     private static String group(String subject) {
         return subject.indexOf(':') > 0 ? subject.substring(0, subject.indexOf(':')) : null;
     }
@@ -175,7 +176,8 @@ final class ApicurioApi {
                 found == null ? List.of() : List.of(meta(call, found)));
     }
 
-    /// Who looks a schema up need not name its references, so those of each version are tried.
+    /// Finds the version that equals the schema in the request. A lookup may omit the references, so those of each
+    /// version are tried.
     private static SubjectVersion find(RestCall call, String subject, String type) {
         SchemaDefinition sent = sent(call, subject, type);
         List<List<SchemaDefinition.Use>> tried = !sent.references().isEmpty() ? List.of(sent.references())

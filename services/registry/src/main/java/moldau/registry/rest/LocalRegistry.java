@@ -10,7 +10,7 @@ import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.Errors;
 
-/// The registry of a cluster, answered in this process from the topic itself. For any thread.
+/// A cluster's schema registry, served in this process directly from `_schemas`. Thread-safe.
 public final class LocalRegistry implements Registry {
     private static final RestRoutes ROUTES = new RestRoutes();
 
@@ -38,13 +38,13 @@ public final class LocalRegistry implements Registry {
         return ROUTES.lines();
     }
 
-    /// With the rights of whoever the store reads and writes as.
+    /// Handles a request with the permissions of the store's own Kafka client.
     @Override
     public RestResponse ask(RestRequest request) {
         return ask(request, new SubjectRights(null));
     }
 
-    /// The same registry for somebody else, who may do what the cluster's rules allow him.
+    /// Returns a view of this registry that authorizes each request by the ACLs of `caller`.
     public Registry as(Supplier<Admin> caller) {
         return request -> ask(request, new SubjectRights(caller));
     }
@@ -67,7 +67,7 @@ public final class LocalRegistry implements Registry {
         try {
             return ROUTES.answer(call);
         } catch (RegistryError e) {
-            // What is missing from subjects that are out of date may well be there.
+            // If the subjects are stale, "not found" may be wrong, so report the failure to read the topic instead.
             throw e.status() == RegistryError.NO_PATH && call.unread() != null ? call.unread() : e;
         }
     }

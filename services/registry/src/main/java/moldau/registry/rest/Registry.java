@@ -1,8 +1,8 @@
 package moldau.registry.rest;
 
-/// Whoever answers the REST API: [LocalRegistry] in this process, or [RemoteRegistry] at an address.
+/// A schema registry's REST API: [LocalRegistry] in this process, or [RemoteRegistry] at a URL.
 @FunctionalInterface
 public interface Registry {
-    /// Blocks. What is refused, or cannot be had, is an answer too.
+    /// Handles a request, and blocks. Failures are returned as error responses.
     RestResponse ask(RestRequest request);
 }

@@ -73,13 +73,13 @@ public final class RegistryClient {
                 answer -> SubjectVersion.of(JsonFields.of(answer)));
     }
 
-    /// @param subject under which it is likely to stand, by which its context is found; empty if none is known
+    /// @param subject the subject that probably has this id, which selects the context; empty if none is known
     public SchemaDefinition byId(int id, String subject) {
         try {
             return ask("GET", "/schemas/ids/" + id + (subject.isEmpty() ? "" : "?subject=" + encoded(subject)), null,
                     answer -> SchemaDefinition.of(JsonFields.of(answer)));
         } catch (RegistryError e) {
-            // Other registries find it only if it does stand there.
+            // Retry without the subject, because other registries find the id only if that subject has it.
             if (e.status() != RegistryError.NO_PATH || subject.isEmpty()) throw e;
             return byId(id, "");
         }
@@ -89,13 +89,13 @@ public final class RegistryClient {
         return ask("GET", "/schemas/guids/" + guid, null, answer -> SchemaDefinition.of(JsonFields.of(answer)));
     }
 
-    /// With all that it refers to.
+    /// Parses a schema, and fetches its references for that.
     public ParsedSchema parse(SchemaDefinition definition, String context) {
         return cache.parse(definition, context, (subject, number) -> version(subject, number.toString()));
     }
 
-    /// @param more such as the `id` of an import
-    /// @return the version that it is, be it from before
+    /// @param more further fields of the request, such as the `id` of an import
+    /// @return the schema's version, which may have existed before
     public SubjectVersion register(String subject, SchemaDefinition definition, boolean normalize,
             Map<String, Object> more) {
         Map<String, Object> body = definition.into(PlainJson.object());
@@ -114,7 +114,7 @@ public final class RegistryClient {
                 answer -> SubjectVersion.of(JsonFields.of(answer)));
     }
 
-    /// Why it could not be registered; empty if it could.
+    /// Returns why a schema is incompatible with a subject, or an empty list if it is compatible.
     public List<String> conflicts(String subject, SchemaDefinition definition) {
         return ask("POST", "/compatibility" + path(subject) + "/versions?verbose=true",
                 definition.into(PlainJson.object()), answer -> {
@@ -125,15 +125,15 @@ public final class RegistryClient {
                 });
     }
 
-    /// @param version null for all
-    /// @return those that went
+    /// @param version null for all versions
+    /// @return the deleted versions
     public List<Integer> delete(String subject, String version, boolean permanent) {
         return ask("DELETE", path(subject) + (version == null ? "" : "/versions/" + encoded(version)) + "?permanent="
                 + permanent, null, answer -> list(version == null ? answer : List.of(answer),
                         each -> ((BigDecimal) each).intValue()));
     }
 
-    /// In effect.
+    /// Returns the effective compatibility level, which may be inherited.
     public String level(String scope) {
         return ask("GET", "/config" + below(scope) + "?defaultToGlobal=true", null,
                 answer -> JsonFields.of(answer).text(SubjectSettings.LEVEL));
@@ -154,19 +154,19 @@ public final class RegistryClient {
         }
     }
 
-    /// @param level null for that of the wider scope
+    /// @param level null to inherit the level of the enclosing scope
     public void setLevel(String scope, String level) {
         ask(level == null ? "DELETE" : "PUT", "/config" + below(scope),
                 level == null ? null : Map.of(SubjectSettings.WANTED_LEVEL, level), answer -> answer);
     }
 
-    /// In effect.
+    /// Returns the effective mode, which may be inherited.
     public String mode(String scope) {
         return ask("GET", "/mode" + below(scope) + "?defaultToGlobal=true", null,
                 answer -> JsonFields.of(answer).text("mode"));
     }
 
-    /// @param mode null for that of the wider scope
+    /// @param mode null to inherit the mode of the enclosing scope
     public void setMode(String scope, String mode, boolean force) {
         ask(mode == null ? "DELETE" : "PUT", "/mode" + below(scope) + "?force=" + force,
                 mode == null ? null : Map.of("mode", mode), answer -> answer);

@@ -20,13 +20,13 @@ public final class RemoteRegistry implements Registry {
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
     private final String address;
-    /// Null without a user.
+    /// The `Authorization` header for Basic authentication; null if the URL has no user.
     private final String basic;
-    /// Null without a token.
+    /// Supplies the bearer token; null if none is used.
     private final Supplier<String> tokens;
 
     /// @param url such as `https://user:password@host:8081`
-    /// @throws IllegalArgumentException if it is none; the message does not repeat it
+    /// @throws IllegalArgumentException if the URL is invalid. The message omits the URL, which may hold a password.
     public RemoteRegistry(String url) {
         this(url, null);
     }

@@ -23,18 +23,19 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
-/// One request while it is answered: what it says, who may do what, and the subjects that it is answered from.
+/// One registry request in progress: its parsed path and query, the caller's permissions, and the snapshot of the
+/// subjects that it uses.
 final class RestCall {
     private static final String LATEST = "latest";
 
     final RestRequest request;
     final SubjectRights rights;
-    /// Decoded, without what stands before the paths of Confluent's API.
+    /// The decoded segments of the path, without the prefixes `/apis/ccompat/VERSION` and `/contexts/NAME`.
     final List<String> path = new ArrayList<>();
     private final SchemaStore store;
     private final SchemaCache cache;
     private final Map<String, List<String>> query = new HashMap<>();
-    /// That which the path begins with, or the usual one.
+    /// The schema context that the path names, or the default context.
     private String context = SubjectNames.USUAL_CONTEXT;
     private Subjects subjects;
     private RuntimeException unread;
@@ -45,7 +46,7 @@ final class RestCall {
         this.cache = cache;
         this.rights = rights;
         String[] halves = request.target().split("\\?", 2);
-        // A plus is a plus in a path.
+        // URLDecoder would turn a plus into a space, which is wrong in a path.
         for (String each : halves[0].split("/")) if (!each.isEmpty()) path.add(decoded(each.replace("+", "%2B")));
         for (String each : halves.length < 2 ? new String[0] : halves[1].split("&")) {
             String[] pair = each.split("=", 2);
@@ -63,12 +64,12 @@ final class RestCall {
         return URLDecoder.decode(text, StandardCharsets.UTF_8);
     }
 
-    /// With the dot or without, between colons or not.
+    /// Normalizes a context's name to `.name`. The input may lack the dot, and may be enclosed in colons.
     static String contextNamed(String name) {
         return "." + name.replace(":", "").replaceFirst("^\\.", "");
     }
 
-    /// While the topic cannot be read, those that were known last.
+    /// Returns the current subjects, or the last known ones if `_schemas` cannot be read.
     Subjects subjects() {
         if (subjects != null) return subjects;
         try {
@@ -111,7 +112,7 @@ final class RestCall {
         return query(name, "").equalsIgnoreCase("true");
     }
 
-    /// What `offset` and `limit` leave.
+    /// Applies the query parameters `offset` and `limit`.
     <T> List<T> page(Stream<T> all) {
         long limit = Long.parseLong(query("limit", "-1"));
         return all.skip(Math.max(0, Long.parseLong(query("offset", "0")))).limit(limit < 0 ? Long.MAX_VALUE : limit)
@@ -122,12 +123,13 @@ final class RestCall {
         return JsonFields.read(request.body());
     }
 
-    /// In the context of the path, unless it names its own.
+    /// Qualifies a subject with the path's context, unless it names its own.
     String qualified(String subject) {
         return SubjectNames.in(context, subject);
     }
 
-    /// Of the subjects that are asked for; without one, those of the path's context, or of all.
+    /// Returns the qualified `subjectPrefix` of a listing. By default it matches all subjects of the path's context, or
+    /// of all contexts if the path names none.
     String prefix() {
         String prefix = query("subjectPrefix", SubjectNames.ANY_CONTEXT);
         if (!prefix.startsWith(SubjectNames.ANY_CONTEXT)) return qualified(prefix);
@@ -135,7 +137,7 @@ final class RestCall {
                 : qualified(prefix.substring(SubjectNames.ANY_CONTEXT.length()));
     }
 
-    /// The subject that a name stands for, if the caller may read it.
+    /// Resolves a name or an alias to its subject, and checks that the caller may read it.
     String subject(String name) {
         String subject = SubjectSettings.unaliased(subjects(), qualified(name));
         rights.checkRead(subjects(), subject);
@@ -149,7 +151,7 @@ final class RestCall {
         return subject;
     }
 
-    /// @param number or `latest`
+    /// @param number a version number, or `latest`
     SubjectVersion version(String subject, String number, boolean withDeleted) {
         boolean isLatest = isLatest(number);
         if (!isLatest && !(number.matches("\\d{1,10}") && Long.parseLong(number) > 0
@@ -168,8 +170,8 @@ final class RestCall {
         return version.equalsIgnoreCase(LATEST) || version.equals("-1");
     }
 
-    /// The versions that have an id and that the caller may read. The query's `subject` says in which context; if that
-    /// has no such id and was not named, it is another that has it under this subject.
+    /// Returns the versions with this schema id that the caller may read. The query's `subject` selects the context. If
+    /// it names no context and lacks the id in the default one, other contexts are searched for that subject.
     List<SubjectVersion> withId(String text) {
         int id = text.matches("\\d{1,10}") && Long.parseLong(text) <= Integer.MAX_VALUE ? Integer.parseInt(text) : -1;
         String subject = qualified(query("subject", ""));
@@ -200,7 +202,7 @@ final class RestCall {
     }
 
     Candidate candidate(String subject, SchemaDefinition sent, boolean normalize) {
-        // What a schema refers to can be read by whoever reads the schema.
+        // The caller needs access to each reference, because whoever may read a schema may also read its references.
         for (SchemaDefinition.Use each : sent.references()) {
             rights.checkUse(subjects(), SubjectNames.in(SubjectNames.context(subject), each.subject()));
         }
@@ -208,7 +210,7 @@ final class RestCall {
         return new Candidate(subjects(), cache, subject, sent, normalize, client.startsWith("javascript/"));
     }
 
-    /// What is there already takes neither a leader nor the right to write.
+    /// Registers a schema. If it is already registered, this needs neither a leader of `_schemas` nor write permission.
     SubjectVersion register(String subject, SchemaDefinition sent, boolean normalize, int id, int version) {
         if (id == Candidate.NEXT && version == Candidate.NEXT) {
             SubjectVersion existing = existing(subject, sent, normalize);
@@ -227,7 +229,7 @@ final class RestCall {
         try {
             return candidate(subject, sent, normalize).existing(false);
         } catch (RegistryError e) {
-            // A reference may be newer than what is known here.
+            // The subjects are stale, so a reference that seems to be missing may exist.
             if (unread == null) throw e;
             return null;
         }

@@ -7,12 +7,12 @@ import java.util.function.Function;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rule.RegistryError;
 
-/// An answer of HTTP.
+/// An HTTP response.
 ///
-/// @param headers beside the type
+/// @param headers all headers except the content type
 /// @param text null if the body is a list
-/// @param items of a body that is a JSON list; null for a text. Such a list can hold all schemas, so it is written
-///        item by item.
+/// @param items the elements of a body that is a JSON list, and otherwise null. Such a list can hold all schemas, so it
+///     is written item by item.
 public record RestResponse(int status, String type, Map<String, String> headers, String text, List<?> items) {
     static final String CONFLUENT = "application/vnd.schemaregistry.v1+json";
     static final String JSON = "application/json";
@@ -49,7 +49,7 @@ public record RestResponse(int status, String type, Map<String, String> headers,
         return items == null ? PlainJson.read(text) : lazily(items, each -> PlainJson.read(PlainJson.write(each)));
     }
 
-    /// A view that keeps none of the items that it makes.
+    /// Returns a view that maps each element on access, and caches nothing.
     static <T> List<Object> lazily(List<T> all, Function<T, Object> item) {
         return new AbstractList<>() {
             @Override

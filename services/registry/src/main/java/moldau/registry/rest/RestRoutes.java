@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import moldau.registry.rule.RegistryError;
 
-/// Which request is answered how.
+/// Maps the registry's HTTP methods and paths to handlers.
 final class RestRoutes {
     private record Route(String method, List<String> parts, Function<RestCall, Object> answer) {
         boolean fits(List<String> path) {

@@ -31,7 +31,7 @@ public final class SchemaImport {
     private interface Destination {
         Subjects known();
 
-        /// @param what the change, for people
+        /// @param what a description of the change for the user
         void change(String what, Function<Subjects, Ruling<?>> decide);
     }
 
@@ -103,7 +103,8 @@ public final class SchemaImport {
     private void subject(String subject) {
         List<Integer> all = source.versions(subject, true);
         if (all.isEmpty()) return;
-        // In the other order, a version that is registered between the two requests would look deleted.
+        // List the live versions after all versions. Otherwise one that is registered between the two requests would
+        // look deleted.
         List<Integer> live = live(subject);
         boolean isFollowed = follows.test(subject) || here.known().versions(subject, true).isEmpty();
         // The newest version is read every time, so that one that was registered here is noticed.

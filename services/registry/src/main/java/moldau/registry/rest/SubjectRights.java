@@ -28,18 +28,20 @@ import moldau.wire.acl.AclOperation;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 
-/// What the caller of one request may do, by the cluster's rules for topics: with all subjects what he may do with
-/// `_schemas`, and with `orders-key` and `orders-value` what he may do with `orders`. A broker is asked, in his name.
+/// Authorizes one request by the caller's topic ACLs, which a broker reports. Permissions on `_schemas` apply to all
+/// subjects, and those on `orders` to `orders-key` and `orders-value`.
 ///
-/// Serializers register each file that a `.proto` file imports under its path, which names no topic. Whoever may write
-/// some topic may create such a subject and refer to it, and may add versions while only their own schemas refer to it.
+/// Serializers register each file that a `.proto` file imports under its path, which names no topic. A caller who may
+/// write to any topic may create such a subject and refer to it, and may add versions while only the caller's own
+/// schemas refer to it.
 final class SubjectRights {
     private static final Pattern OF_TOPIC = Pattern.compile("([\\w.-]{1,249})-(key|value)");
     private static final Pattern OF_IMPORT = Pattern.compile("[^:]+\\.proto");
 
-    /// Null where the brokers judge by themselves, since the topic is read and written in the caller's name.
+    /// The caller's admin client. It is null if `_schemas` is accessed with the caller's own credentials, so that the
+    /// brokers authorize it.
     private final Supplier<Admin> caller;
-    /// A bit for each operation, by topic.
+    /// The caller's authorized operations on each topic, as a bit field.
     private final Map<String, Integer> operations = new HashMap<>();
     private boolean knowsAllTopics;
 
@@ -73,7 +75,7 @@ final class SubjectRights {
         }
     }
 
-    /// Null if the subject is of no topic.
+    /// Returns the topic of a subject named `TOPIC-key` or `TOPIC-value`, and otherwise null.
     private static String topic(String subject) {
         Matcher name = OF_TOPIC.matcher(subject);
         return name.matches() ? name.group(1) : null;
@@ -97,7 +99,8 @@ final class SubjectRights {
         return may(subject, AclOperation.WRITE, AclOperation.WRITE);
     }
 
-    /// Those of some things whose subjects the caller may read: which he uses, and what those refer to.
+    /// Filters items by whether the caller may read their subjects, either by ACL or through a reference from a
+    /// readable subject.
     <T> List<T> readable(Subjects subjects, List<T> all, Function<T, String> subject) {
         if (uses(SubjectNames.ALL)) return all;
         learn(all.stream().map(subject).toList());
@@ -129,7 +132,7 @@ final class SubjectRights {
         }
     }
 
-    /// To look up a schema that the caller already has, or to refer to one.
+    /// Checks that the caller may look up a schema whose text it already has in this subject, or refer to the subject.
     void checkUse(Subjects subjects, String subject) {
         if (!OF_IMPORT.matcher(subject).matches() || uses(subject) || !writesSomeTopic()) checkRead(subjects, subject);
     }
@@ -140,7 +143,8 @@ final class SubjectRights {
         return operations.keySet().stream().anyMatch(each -> has(each, AclOperation.WRITE));
     }
 
-    /// @param choosesId who chooses an id reaches beyond the subject
+    /// @param choosesId whether the request sets the schema id, which affects other subjects and so needs permission
+    ///     for all
     void checkRegister(Subjects subjects, String subject, SchemaDefinition sent, boolean choosesId) {
         if (choosesId) checkManage(SubjectNames.ALL);
         if (mayRegister(subject)) return;
@@ -169,7 +173,7 @@ final class SubjectRights {
         return !users.isEmpty() && users.stream().allMatch(this::mayRegister);
     }
 
-    /// To delete, and to set configs and modes.
+    /// Checks that the caller may delete schemas and set configs and modes in this scope.
     void checkManage(String scope) {
         if (may(scope, AclOperation.WRITE, AclOperation.ALTER_CONFIGS)) return;
         throw new RegistryError(RegistryError.FORBIDDEN,

@@ -40,7 +40,7 @@ final class SubjectSettingsApi {
         return scope(call);
     }
 
-    /// Whether what is in effect is asked for, and not only what is set under this name.
+    /// Whether the request wants the effective value, including inherited ones, and not only the scope's own.
     private static boolean inherits(RestCall call) {
         if (call.path.size() == 1) return true;
         call.rights.checkRead(call.subjects(), scope(call));
@@ -57,12 +57,13 @@ final class SubjectSettingsApi {
     private static Object configure(RestCall call) {
         JsonFields wanted = call.body();
         String scope = scope(call);
-        // Some serializers set the level with their first schema, mostly to what it is anyway.
+        // Some serializers set the compatibility level with their first schema. If it stays the same, permission to
+        // register is enough.
         boolean isAsItIs = wanted.all().keySet().equals(Set.of(SubjectSettings.WANTED_LEVEL))
                 && CompatibilityLevel.named(wanted.text(SubjectSettings.WANTED_LEVEL))
                         == SubjectSettings.level(call.subjects(), scope);
         if (!isAsItIs || !call.rights.mayRegister(scope)) call.rights.checkManage(scope);
-        // An alias opens the way to another subject.
+        // An alias can point to any subject, so it needs permission for all.
         if (wanted.has("alias")) call.rights.checkManage(SubjectNames.ALL);
         return call.change(now -> SubjectSettings.configure(now, scope, wanted));
     }

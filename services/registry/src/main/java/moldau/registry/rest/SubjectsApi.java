@@ -81,7 +81,8 @@ final class SubjectsApi {
         });
     }
 
-    /// A list is already being sent when one of its schemas turns out not to parse.
+    /// Returns the formatted text, or the stored text if the schema cannot be parsed. The response is already being
+    /// streamed, so it can no longer become an error.
     private static String textOrStored(RestCall call, SubjectVersion version) {
         try {
             return text(call, version);
@@ -123,7 +124,7 @@ final class SubjectsApi {
     }
 
     private static Object found(RestCall call, SubjectVersion found) {
-        // Who has only an id may not know the context in which its references are meant.
+        // Qualify the references, because a client that has only an id may not know their context.
         List<SchemaDefinition.Use> references = found.definition().references().stream()
                 .map(each -> each.subject().startsWith(":.") ? each : new SchemaDefinition.Use(each.name(),
                         SubjectNames.in(found.context(), each.subject()), each.version())).toList();
@@ -189,7 +190,8 @@ final class SubjectsApi {
         return json(call, found);
     }
 
-    /// A subject without versions takes any schema, unless one is asked for by its number.
+    /// Checks a schema's compatibility. A subject without versions accepts any schema, unless the path names a version
+    /// number.
     private static Object compatibility(RestCall call) {
         String subject = call.subject(call.path.get(2));
         Candidate candidate = call.candidate(subject, sent(call.body()), call.flag(NORMALIZE));

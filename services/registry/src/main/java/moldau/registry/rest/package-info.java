@@ -1,2 +1,3 @@
-/// The REST APIs of Confluent and Apicurio, apart from any server of HTTP, and a client of the first.
+/// The REST APIs of Confluent's and Apicurio's registries, independent of any HTTP server, and a client for Confluent's
+/// API.
 package moldau.registry.rest;

@@ -19,12 +19,14 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
-/// A schema that somebody brings to a subject: whether it is there already, whether it fits, and what it becomes.
+/// A schema that a request submits to a subject. This class looks it up, checks its compatibility, and assigns its id
+/// and version.
 public final class Candidate {
     /// For an id or a version: the registry chooses.
     public static final int NEXT = -1;
 
-    /// Characters of all schemas, which every node that is asked holds in its heap.
+    /// The limit on the characters of all schemas together, because each node that serves the registry holds them in
+    /// its heap.
     private static final long SIZE_MAX = 64 << 20;
     private static final int SUBJECT_CHARS_MAX = 1_000;
     private static final int REASONS_MAX = 20;
@@ -35,14 +37,14 @@ public final class Candidate {
     private final String subject;
     private final String context;
     private final boolean normalize;
-    /// Whether the sender asked for it. A subject's config normalizes without the sender knowing.
+    /// Whether the request itself asks for normalization. A subject's config can turn it on without the sender knowing.
     private final boolean senderNormalizes;
     private final boolean isJavaScript;
     private final SchemaDefinition sent;
-    /// Null until it is needed: a serializer mostly sends just the text that is kept.
+    /// Parsed lazily, because a serializer mostly sends exactly the stored text.
     private ParsedSchema parsed;
 
-    /// @param normalize also if the subject's config does not ask for it
+    /// @param normalize whether to normalize even if the subject's config does not ask for it
     public Candidate(Subjects subjects, SchemaCache cache, String subject, SchemaDefinition sent, boolean normalize) {
         this(subjects, cache, subject, sent, normalize, false);
     }
@@ -61,7 +63,7 @@ public final class Candidate {
                 ordered(sent.references().stream().map(this::pinned).toList()), sent.metadata(), sent.ruleSet());
     }
 
-    /// A reference to the latest version is one to that which is the latest now.
+    /// Resolves a reference to the latest version to that version's current number.
     private SchemaDefinition.Use pinned(SchemaDefinition.Use reference) {
         if (reference.version() != NEXT) return reference;
         SubjectVersion latest = subjects.latest(SubjectNames.in(context, reference.subject()), false);
@@ -85,11 +87,11 @@ public final class Candidate {
     /// The newest version of the subject that is this schema; null if none is.
     public SubjectVersion existing(boolean withDeleted) {
         List<SubjectVersion> alike = newestFirst(withDeleted, this::isAlike);
-        // An equal text is not enough for a sender that normalizes, since it may count messages in another way.
+        // An equal text is not enough for a sender that normalizes, since it may number Protobuf messages differently.
         SubjectVersion sameText = alike.stream().filter(each -> each.definition().text().equals(sent.text()))
                 .findFirst().orElse(null);
         if (sameText != null && !senderNormalizes) return sameText;
-        // The registry that wrote a version may have printed it otherwise than we do.
+        // Compare parsed schemas, because another registry may have stored a version in different formatting.
         String identity = parsed().identity(normalize);
         if (sameText != null && identity.equals(identity(sameText))) return sameText;
         for (SubjectVersion each : alike) if (identity.equals(identity(each))) return each;
@@ -122,12 +124,12 @@ public final class Candidate {
         return sent.references().isEmpty() && sent.type().equals(SchemaType.AVRO.name());
     }
 
-    /// In all but the text.
+    /// Whether the type, metadata, rules and references match. The text is not compared.
     private boolean isAlike(SchemaDefinition other) {
         return hasSameContract(other) && sent.references().equals(ordered(other.references()));
     }
 
-    /// In type, metadata and rules. Who sends no metadata or rules means whichever there are.
+    /// Whether the type, metadata and rules match. Metadata or rules that the request omits match any.
     private boolean hasSameContract(SchemaDefinition other) {
         return sent.type().equals(other.type())
                 && (sent.metadata() == null || sent.metadata().equals(other.metadata()))
@@ -139,7 +141,7 @@ public final class Candidate {
         return stored == null ? null : stored.identity(normalize);
     }
 
-    /// Null if it cannot be parsed, which must not stand in the way of others.
+    /// Returns null if a stored version cannot be parsed, so that it does not block lookups of other versions.
     private ParsedSchema parsed(SubjectVersion version) {
         try {
             return cache.parse(version.definition(), context, subjects::version);
@@ -148,7 +150,7 @@ public final class Candidate {
         }
     }
 
-    /// Why it may not be the next version, by the subject's level; empty if it may.
+    /// Returns why this schema violates the subject's compatibility level, or an empty list if it is compatible.
     public List<String> conflicts() {
         String group = SubjectSettings.config(subjects, subject).text(SubjectSettings.GROUP, null);
         List<SubjectVersion> before = subjects.versions(subject, false).reversed().stream()
@@ -158,7 +160,7 @@ public final class Candidate {
         return conflicts(before);
     }
 
-    /// As above, with these versions only.
+    /// Like [#conflicts()], but checks against the given versions only.
     public List<String> conflicts(List<SubjectVersion> versions) {
         try {
             parsed().checkNew();
@@ -215,7 +217,7 @@ public final class Candidate {
         }
     }
 
-    /// Metadata and rules go on from version to version until others are sent.
+    /// Returns the submitted schema with the latest version's metadata and rules, where the request omits them.
     private SchemaDefinition inherited() {
         SubjectVersion latest = subjects.latest(subject, false);
         if (latest == null) return sent;
@@ -224,9 +226,9 @@ public final class Candidate {
                 sent.ruleSet() == null ? latest.definition().ruleSet() : sent.ruleSet());
     }
 
-    /// @param id [#NEXT] but in an import
-    /// @param version [#NEXT], or the one that it is to be
-    /// @return the version that it is, be it from before
+    /// @param id [#NEXT], except in an import
+    /// @param version [#NEXT], or the version number that the request demands
+    /// @return the records to write, and the schema's version, which may have existed before
     public Ruling<SubjectVersion> register(int id, int version) {
         checkName(subject);
         SubjectVersion existing = existing(false);
@@ -264,7 +266,8 @@ public final class Candidate {
         boolean isName = !SubjectNames.bare(subject).isEmpty() && subject.length() <= SUBJECT_CHARS_MAX
                 && !subject.startsWith(SubjectNames.ANY_CONTEXT)
                 && subject.codePoints().allMatch(Candidate::isPrintable)
-                // Else the topic would give it back as another subject, whose versions it would overwrite.
+                // A name that is not canonical would be read back from `_schemas` as another subject, and overwrite its
+                // versions.
                 && subject.equals(SubjectNames.in(SubjectNames.USUAL_CONTEXT, subject));
         if (isName) return;
         throw new RegistryError(RegistryError.INVALID_SUBJECT,
@@ -272,7 +275,7 @@ public final class Candidate {
                 + " printable characters and at most one context");
     }
 
-    /// Half of a surrogate pair does not outlive UTF-8.
+    /// Rejects control characters, and unpaired surrogates, which UTF-8 cannot encode.
     private static boolean isPrintable(int point) {
         return !Character.isISOControl(point) && Character.getType(point) != Character.SURROGATE;
     }
@@ -293,7 +296,7 @@ public final class Candidate {
                     + SubjectSettings.level(subjects, subject) + ": " + String.join("; ", conflicts));
         }
         SchemaDefinition kept = inherited().withText(parsed().text(normalize));
-        // One schema has one id, under whichever subjects of a context it stands.
+        // Reuse the id if another version in this context, of any subject, has the same schema.
         int id = subjects.all().filter(each -> each.definition().equals(kept) && each.context().equals(context))
                 .map(SubjectVersion::id).findFirst()
                 .orElseGet(() -> after(ReservedIds.highest(subjects, context)));

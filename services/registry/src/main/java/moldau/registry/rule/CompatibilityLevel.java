@@ -3,8 +3,8 @@ package moldau.registry.rule;
 import java.util.List;
 import java.util.Locale;
 
-/// What a new version owes to the last one, or if transitive to all: backward, it reads what they wrote; forward, they
-/// read what it writes.
+/// How a new version must be compatible with the latest one, or with all if the level is transitive. Backward means
+/// that the new schema can read old data, and forward that old schemas can read new data.
 public enum CompatibilityLevel {
     NONE, BACKWARD, BACKWARD_TRANSITIVE, FORWARD, FORWARD_TRANSITIVE, FULL, FULL_TRANSITIVE;
 

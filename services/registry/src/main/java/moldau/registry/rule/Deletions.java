@@ -8,12 +8,12 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
-/// Deleting takes two steps. After the soft one a version is not listed and records of its id are still read; the
-/// permanent one takes it out of the topic.
+/// Deletes schemas, in two steps. A soft-deleted version is not listed, but its id still resolves. A permanent deletion
+/// removes it from `_schemas`.
 public final class Deletions {
     private Deletions() {}
 
-    /// @return the versions that went
+    /// @return the records to write, and the deleted version numbers
     public static Ruling<List<Integer>> subject(Subjects subjects, String subject, boolean permanent) {
         List<SubjectVersion> all = subjects.versions(subject, true);
         List<SubjectVersion> live = subjects.versions(subject, false);
@@ -24,7 +24,8 @@ public final class Deletions {
         }
         List<SubjectVersion> going = permanent ? all : live;
         check(subjects, going, permanent);
-        // Up to the last of all, since compaction keeps only the newest such record.
+        // The deletion record covers versions that are already deleted too, because compaction keeps only a subject's
+        // newest such record.
         List<SchemaRecord> records = permanent ? erased(subjects, going)
                 : new ArrayList<>(List.of(SchemaRecord.deletion(subject, all.getLast().version())));
         if (!permanent) forgetSettings(subjects, subject, records);
@@ -58,7 +59,8 @@ public final class Deletions {
                 : " is already soft-deleted: add permanent=true to delete it permanently"));
     }
 
-    /// A version that is deleted softly still needs its references for its records to be read.
+    /// Fails if the subject is read-only, or another version references a deleted one. A soft-deleted version blocks a
+    /// permanent deletion, because decoding its records still needs the reference.
     private static void check(Subjects subjects, List<SubjectVersion> going, boolean permanent) {
         SubjectSettings.checkWritable(subjects, going.getFirst().subject());
         subjects.all().filter(each -> (permanent || !each.isDeleted()) && !each.definition().references().isEmpty()

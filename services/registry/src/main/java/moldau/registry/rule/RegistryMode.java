@@ -3,13 +3,13 @@ package moldau.registry.rule;
 import java.util.List;
 import java.util.Locale;
 
-/// What may be written.
+/// The mode of the registry, a context or a subject, which decides the changes that it accepts.
 public enum RegistryMode {
     READWRITE,
     READONLY,
     /// As `READONLY`, whatever is set for contexts and subjects below.
     READONLY_OVERRIDE,
-    /// Schemas bring their ids along, and are not judged.
+    /// Requests supply the schema ids, and compatibility is not checked.
     IMPORT;
 
     public static RegistryMode named(String name) {

@@ -13,19 +13,19 @@ import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 
-/// Parses schemas with all that they refer to, and keeps those that were used last. For any thread.
+/// Parses schemas with their references, and keeps them in an LRU cache. Thread-safe.
 public final class SchemaCache {
-    /// What a parsed schema takes for each character of its text, about.
+    /// The estimated memory of a parsed schema per character of its text.
     private static final int BYTES_PER_CHAR = 20;
     private static final int KEPT_BYTES_MAX = 20 << 20;
     private static final int SCHEMAS_MAX = 500;
     private static final int REFERENCES_MAX = 1_000;
-    /// Of a schema that a request brings, together with all that it refers to.
+    /// The size limit of a submitted schema together with all its references.
     private static final int SENT_SIZE_MAX = 4 << 20;
     /// Parsing a large schema takes tens of megabytes.
     private static final int PARSED_AT_ONCE = 2;
 
-    /// All that a parsed schema depends on.
+    /// The cache key, which holds everything that a parsed schema depends on.
     private record Texts(String type, String text, SequencedMap<String, String> references) {
         long size() {
             return text.length() + references.values().stream().mapToLong(String::length).sum();
@@ -48,9 +48,7 @@ public final class SchemaCache {
             public void remove(long bytes) {}
         };
 
-        /// It may wait.
-        ///
-        /// @return false if others hold the memory
+        /// Reserves memory, and may wait for it. Returns false if none is available.
         boolean add(long bytes);
 
         void remove(long bytes);
@@ -67,8 +65,8 @@ public final class SchemaCache {
         this(KEPT_BYTES_MAX, Long.MAX_VALUE, Memory.UNLIMITED);
     }
 
-    /// @param keptBytesMax for all that are kept together; one that takes more is kept alone
-    /// @param schemaBytesMax a schema that takes more is refused
+    /// @param keptBytesMax the cache's capacity; a larger schema is cached alone
+    /// @param schemaBytesMax a schema that needs more memory is refused
     public SchemaCache(long keptBytesMax, long schemaBytesMax, Memory memory) {
         this.keptBytesMax = Math.min(keptBytesMax, KEPT_BYTES_MAX);
         this.schemaBytesMax = schemaBytesMax;
@@ -80,9 +78,9 @@ public final class SchemaCache {
         return schemaBytesMax;
     }
 
-    /// @param context in which its references are meant
-    /// @param versions by subject and number; gives null for one that is not there
-    /// @throws RegistryError if it is no schema, or lacks a reference
+    /// @param context the context in which unqualified references are resolved
+    /// @param versions looks up a version by subject and number, or returns null
+    /// @throws RegistryError if the schema is invalid, or a reference is missing
     public ParsedSchema parse(SchemaDefinition definition, String context,
             BiFunction<String, Integer, SubjectVersion> versions) {
         return parse(definition, texts(definition, context, versions));

@@ -14,7 +14,7 @@ import moldau.registry.store.Subjects;
 
 /// Configs and modes. What a subject does not set comes from its context, and then from what is set for all.
 public final class SubjectSettings {
-    /// A config has it by this name, and a request by [#WANTED_LEVEL].
+    /// The compatibility level's field in a stored config. A request that sets it uses [#WANTED_LEVEL].
     public static final String LEVEL = "compatibilityLevel";
     public static final String WANTED_LEVEL = "compatibility";
 
@@ -27,7 +27,7 @@ public final class SubjectSettings {
 
     private SubjectSettings() {}
 
-    /// The widest first.
+    /// Returns the scopes whose settings apply to a subject, from the global one to the subject itself.
     private static List<String> scopes(String subject) {
         String global = SubjectNames.in(SubjectNames.GLOBAL_CONTEXT, "");
         if (subject.equals(global)) return List.of(global);
@@ -92,9 +92,9 @@ public final class SubjectSettings {
         return scope.equals(SubjectNames.ALL) ? "the registry" : "'" + scope + "'";
     }
 
-    /// What the request does not name stays as it is.
+    /// Updates the fields of a config that the request names, and keeps the others.
     ///
-    /// @return the request
+    /// @return the records to write, and the request's body as the response
     public static Ruling<Object> configure(Subjects subjects, String scope, JsonFields wanted) {
         checkWritable(subjects, scope);
         var config = new LinkedHashMap<String,

@@ -22,7 +22,7 @@ final class OtherRegistry {
         this.admin = admin;
     }
 
-    /// Takes records that were read from the topic.
+    /// Checks records of `_schemas` for signs that another registry has written to it.
     void read(List<SchemaRecord> records) {
         if (records.stream().anyMatch(SchemaRecord::isForeignNoop)) hasWritten = true;
     }
@@ -34,7 +34,8 @@ final class OtherRegistry {
                 + GROUP + ", and could give the same id to another schema: stop it, or register the schema there");
     }
 
-    /// The group does not name its topic. It has another one if Moldau has created this one and is alone in writing it.
+    /// Whether another registry may use this topic, which its group does not reveal. It does not if Moldau has created
+    /// the topic and no foreign record has appeared.
     private boolean hasUsedTopic() {
         return hasWritten || admin.get().configs(Admin.TOPIC, List.of(SchemaLog.TOPIC), List.of(SchemaLog.DURABILITY))
                 .values().stream().anyMatch(all -> all.stream().noneMatch(it -> it.configSource() == SET_ON_TOPIC));

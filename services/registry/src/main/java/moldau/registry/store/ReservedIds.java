@@ -17,17 +17,18 @@ import moldau.wire.batch.Batch;
 ///
 /// Two copies of one registry know nothing of each other, so each derives the size of its gap from its own identity.
 public final class ReservedIds {
-    /// A gap takes between one and seventeen such shares of the remaining ids, so that they never run out. A share is
-    /// about a million ids at first.
+    /// The gap of reserved ids is between 1 and 17 parts in this many of the remaining ids, so that they never run out.
+    /// One part is about a million ids at first.
     private static final int SHARES = 2048;
     private static final int EXTRA_SHARES_MAX = 16;
-    /// Among the highest ids, this names the leader epoch of the last promotion that ids were reserved for. No context
-    /// has this name, because all begin with a dot.
+    /// A special key in the map of highest ids. Its value is the leader epoch of the last mirror promotion that ids
+    /// were reserved for. It cannot clash with a context, whose name begins with a dot.
     private static final String PROMOTION = "promotion";
-    /// Among the highest ids, this one also holds for contexts that the other registry has yet to create.
+    /// A special key in the map of highest ids. Its value applies to every context, including those that the other
+    /// registry has yet to create.
     private static final String ALL_CONTEXTS = "all";
 
-    /// From 0 to 1.
+    /// A hash of this copy's id, from 0 to 1, which determines the size of its gap.
     private final double spread;
 
     /// @param copyId the id of the copy's cluster, or of its `_schemas`

@@ -12,15 +12,15 @@ import moldau.registry.format.SchemaType;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 
-/// What an id stands for.
+/// The content that a schema id identifies.
 ///
-/// @param type as it was written: a registry before this one may have known other formats
-/// @param metadata null for none; kept for clients, as is `ruleSet`
+/// @param type the format's name as stored, since an earlier registry may have supported other formats
+/// @param metadata null for none; stored for clients, as is `ruleSet`
 public record SchemaDefinition(String type, String text, List<Use> references, Object metadata, Object ruleSet) {
-    /// A version of a subject that a schema needs.
+    /// A schema reference.
     ///
-    /// @param name by which the schema knows it: a type of Avro, a `$ref`, an import
-    /// @param subject in the context of the one that refers to it, unless it names its own
+    /// @param name the name in the referring schema: an Avro type, a `$ref`, or a Protobuf import
+    /// @param subject relative to the referring schema's context, unless it names its own
     public record Use(String name, String subject, int version) {
         public Map<String, Object> json() {
             return PlainJson.object("name", name, "subject", subject, "version", version);
@@ -31,7 +31,7 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         references = List.copyOf(references);
     }
 
-    /// Requests, answers and the records of the topic spell it alike.
+    /// Parses the JSON fields, which are the same in requests, responses and the records of `_schemas`.
     public static SchemaDefinition of(JsonFields fields) {
         List<Use> references = fields.objects("references").stream()
                 .map(each -> new Use(each.text("name"), each.text("subject"), each.number("version"))).toList();
@@ -56,7 +56,8 @@ public record SchemaDefinition(String type, String text, List<Use> references, O
         return metadata == null ? null : JsonFields.of(metadata).object("properties").all().get(name);
     }
 
-    /// About as many characters as it holds: metadata, rules and references may be far longer than the text.
+    /// Returns the approximate size in characters, including metadata, rules and references, which may be far longer
+    /// than the text.
     public long size() {
         long size = text.length();
         for (Use each : references) size += each.name.length() + each.subject.length();

@@ -29,22 +29,22 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.mirror.TopicMirror;
 
-/// The one partition of `_schemas`, asked request by request: nothing runs between two questions. Each method tries
-/// once, blocks, and throws [Refused] or [Unreachable] if it gets no good answer.
+/// Reads and writes the single partition of `_schemas` with individual requests, and no background work. Each method
+/// tries once, blocks, and throws [Refused] or [Unreachable] on failure.
 final class SchemaLog {
     static final String TOPIC = ConditionalBatch.TOPIC;
     static final String DURABILITY = "moldau.durability";
 
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
-    /// For one request, so that a leader that hangs is left for the next one.
+    /// The timeout of one request, so that a retry can go to a new leader if this one hangs.
     private static final int ANSWER_MS = 5_000;
     private static final int REPLICAS = 3;
     private static final String POLICY = "cleanup.policy";
 
-    /// Where the topic is.
+    /// The topic's id and current leader.
     record Place(Uuid topicId, int leader, int leaderEpoch) {}
 
-    /// @param next the offset behind them
+    /// @param next the offset after these records
     record Stretch(List<SchemaRecord> records, long next) {}
 
     private final Supplier<Admin> admin;
@@ -71,7 +71,7 @@ final class SchemaLog {
         return new Place(topic.topicId(), leader, topic.partitions().getFirst().leaderEpoch());
     }
 
-    /// An id that is given must outlive a loss of power, also on a node that is alone.
+    /// Creates the topic with fsync, because an assigned schema id must survive a power failure even on a single node.
     void create() {
         checkNoneIsDeleted();
         int replicas = Math.min(REPLICAS, admin.get().describeCluster(true).brokers().size());
@@ -84,15 +84,17 @@ final class SchemaLog {
         }
     }
 
-    /// A new topic would give the ids in existing records to other schemas.
+    /// Fails if a deleted `_schemas` can still be undeleted. A new topic would reassign the ids that existing records
+    /// use.
     private void checkNoneIsDeleted() {
         if (new TopicTrash(admin.get()).list().stream().noneMatch(each -> each.name().equals(TOPIC))) return;
         throw new Refused(Errors.POLICY_VIOLATION, "topic " + TOPIC, "it was deleted: run `moldau topic undelete "
                 + TOPIC + "`, or `moldau topic delete " + TOPIC + " --purge` to begin again without schemas");
     }
 
-    /// A topic that somebody made by a slip would lose its schemas after a week.
-    void checkKept() {
+    /// Fails if the topic's cleanup policy includes `delete`. A topic that was accidentally created with the defaults
+    /// would lose its schemas after a week.
+    void checkCleanupPolicy() {
         String policy;
         try {
             policy = admin.get().configs(Admin.TOPIC, TOPIC, List.of(POLICY)).getFirst().value();

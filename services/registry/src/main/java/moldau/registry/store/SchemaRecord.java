@@ -22,7 +22,7 @@ import moldau.registry.json.PlainJson;
 public record SchemaRecord(String key, String value, long timestampMs) {
     public static final long UNTIMED = -1;
 
-    /// What follows `keytype`.
+    /// The values of the field `keytype` in a record's key.
     enum KeyType { SCHEMA, DELETE_SUBJECT, CLEAR_SUBJECT, CONFIG, MODE, CONTEXT, NOOP }
 
     static final String HIGHEST_IDS = "highestIds";

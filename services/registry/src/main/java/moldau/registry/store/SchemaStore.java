@@ -13,17 +13,18 @@ import moldau.client.Unreachable;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
-/// The subjects of a cluster. Any number of these may read and write side by side, in nodes and in commands: each
-/// decides on what it has read up to an offset, and the leader of `_schemas` takes the result at that offset only.
-/// Whoever comes second reads on and decides anew. So no id is given twice, whoever leads and whoever dies.
+/// A cluster's subjects, stored in `_schemas`. Any number of stores, in nodes and in commands, may write concurrently.
+/// Each decides a change on what it has read up to an offset, and the leader appends the change only at exactly that
+/// offset. The loser of a race reads the new records and decides again. So no id is assigned twice, even across
+/// failovers and crashes.
 ///
-/// For any thread. Methods block, and throw [Refused] or [Unreachable] when their patience is over.
+/// Thread-safe. Methods block, and throw [Refused] or [Unreachable] when their retries time out.
 public final class SchemaStore {
     public static final String TOPIC = SchemaLog.TOPIC;
 
-    /// Long enough for a leader that stops in good order.
+    /// How long reads are retried, which is enough for a leader's controlled shutdown.
     private static final Duration READ_PATIENCE = Duration.ofSeconds(2);
-    /// Long enough for one that dies.
+    /// How long writes are retried, which is enough for the failover after a leader's crash.
     private static final Duration WRITE_PATIENCE = Duration.ofSeconds(25);
     private static final long PAUSE_MS = 50;
 
@@ -51,13 +52,13 @@ public final class SchemaStore {
     private final ReentrantLock reading = new ReentrantLock();
     private final ReentrantLock writing = new ReentrantLock(true);
     private volatile Read read = Read.NOTHING;
-    /// When the last reading began and what it failed of, if it did; guarded by `reading`.
+    /// When the last read of the topic began, and its failure if it had one. Both are guarded by `reading`.
     private long beganNanos = System.nanoTime();
     private RuntimeException failure;
-    /// The topic whose settings were found good; guarded by `writing`.
+    /// The id of the topic whose cleanup policy has been checked; guarded by `writing`.
     private Uuid checked;
 
-    /// @param admin asked whenever the cluster is
+    /// @param admin supplies the client, and is called for each request to the cluster
     public SchemaStore(Supplier<Admin> admin) {
         this(admin, (_, _) -> { });
     }
@@ -68,17 +69,17 @@ public final class SchemaStore {
         this.watcher = watcher;
     }
 
-    /// As they were last read. Does not block.
+    /// Returns the subjects as of the last read. Does not block.
     public Subjects known() {
         return read.subjects;
     }
 
-    /// With all that was committed before this call.
+    /// Returns the subjects, including every change that was committed before this call.
     public Subjects current() {
         long askedNanos = System.nanoTime();
         reading.lock();
         try {
-            // Those who waited together share one reading, and one failure.
+            // If another thread's read began after this call did, reuse its result or its failure.
             if (beganNanos - askedNanos <= 0) {
                 beganNanos = System.nanoTime();
                 failure = null;
@@ -109,7 +110,8 @@ public final class SchemaStore {
             boolean isSameLog = read.place != null && read.place.topicId().equals(place.topicId()) && read.end <= end;
             if (isSameLog) {
                 SchemaLog.Stretch news = stretch(place, read.end, end);
-                // Where compaction has been since the last reading, it may have taken a deletion and its tombstone.
+                // Apply the new records only if no offset is missing. Otherwise compaction may have removed a
+                // tombstone, and the whole topic is read again.
                 if (news.records().size() == news.next() - read.end) {
                     return read = new Read(place, news.next(), read.subjects.with(news.records()));
                 }
@@ -134,10 +136,10 @@ public final class SchemaStore {
         return new SchemaLog.Stretch(records, next);
     }
 
-    /// Writes what is decided on the subjects as they are then. The topic is made with the first record.
+    /// Decides a change on the current subjects, and writes it. The first write creates the topic.
     ///
-    /// @param decide may be asked more than once
-    /// @return its answer, when the records are committed
+    /// @param decide may be called more than once
+    /// @return the result of `decide`, once its records are committed
     public <T> T change(Function<Subjects, Ruling<T>> decide) {
         long deadline = System.nanoTime() + WRITE_PATIENCE.toNanos();
         var attempts = new ArrayList<Attempt<T>>();
@@ -167,7 +169,7 @@ public final class SchemaStore {
             log.create();
             throw new Unreachable("the topic " + TOPIC + " is being created");
         }
-        if (!now.place.topicId().equals(checked)) log.checkKept();
+        if (!now.place.topicId().equals(checked)) log.checkCleanupPolicy();
         checked = now.place.topicId();
         if (ruling.records().stream().anyMatch(SchemaRecord::isVersion)) otherRegistry.checkStopped();
         List<SchemaRecord> reserved = reservation(now);

@@ -1,14 +1,14 @@
 package moldau.registry.store;
 
-/// A subject's name may begin with its context, within which ids are counted: `:.shop:orders-value`. The usual context
-/// is `.`, and is not spelt. A context alone, `:.shop:`, names what holds for all its subjects; the empty name, what
-/// holds for all.
+/// Parses and builds subject names. A name may begin with its context, which has its own schema ids:
+/// `:.shop:orders-value`. The default context is `.`, and is omitted. As a scope of settings, `:.shop:` means all
+/// subjects of that context, and the empty name the whole registry.
 public final class SubjectNames {
     public static final String ALL = "";
     public static final String USUAL_CONTEXT = ".";
     /// A context that has no subjects. Its config and mode are the defaults of all contexts.
     public static final String GLOBAL_CONTEXT = ".__GLOBAL";
-    /// Before a prefix: in whichever context.
+    /// The wildcard with which a subject prefix matches in every context.
     public static final String ANY_CONTEXT = ":*:";
 
     private SubjectNames() {}
@@ -19,21 +19,21 @@ public final class SubjectNames {
         return end < 0 ? subject.substring(1) : subject.substring(1, end);
     }
 
-    /// Without the context.
+    /// Returns a subject's name without its context.
     public static String bare(String subject) {
         if (!subject.startsWith(":.")) return subject;
         return subject.substring(Math.min(subject.length(), context(subject).length() + 2));
     }
 
-    /// The one way in which it is spelt.
+    /// Returns a subject's canonical, qualified name.
     ///
-    /// @param context of the subject unless it names one itself
+    /// @param context applies unless the subject names its own
     public static String in(String context, String subject) {
         String its = subject.startsWith(":.") ? context(subject) : context;
         return its.equals(USUAL_CONTEXT) ? bare(subject) : ":" + its + ":" + bare(subject);
     }
 
-    /// Whether what is set under one name holds for a subject.
+    /// Whether a scope, which is the registry, a context or a subject, includes this subject.
     public static boolean covers(String scope, String subject) {
         return scope.equals(ALL) || scope.equals(subject)
                 || bare(scope).isEmpty() && context(scope).equals(context(subject));

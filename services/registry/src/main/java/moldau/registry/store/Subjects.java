@@ -21,7 +21,8 @@ import moldau.registry.store.SchemaRecord.KeyType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What the records of `_schemas` add up to. It never changes: more records make another.
+/// An immutable snapshot of the registry, built from the records of `_schemas`. Applying more records returns a new
+/// snapshot.
 public final class Subjects {
     public static final Subjects NONE = new Subjects();
 
@@ -29,13 +30,14 @@ public final class Subjects {
 
     private record Id(String context, int id) {}
 
-    /// The inner maps are shared with the one before, and copied before they are changed.
+    /// The versions of each subject. The inner maps are shared with the previous snapshot, and copied on write.
     private final TreeMap<String, NavigableMap<Integer, SubjectVersion>> versions = new TreeMap<>();
     private final Map<String, Map<String, Object>> configs = new HashMap<>();
     private final Map<String, String> modes = new HashMap<>();
     private final SortedSet<String> contexts = new TreeSet<>(Set.of(SubjectNames.USUAL_CONTEXT));
     private final Map<String, Integer> highestIds = new TreeMap<>();
-    /// By our key, the other ways in which it was spelt: compaction goes by the bytes.
+    /// For each canonical record key, the other JSON spellings of it in the topic. Each needs its own tombstone,
+    /// because compaction compares bytes.
     private final Map<String, Set<String>> spellings = new HashMap<>();
     private final Map<Id, List<SubjectVersion>> byId = new HashMap<>();
     private final Map<UUID, List<SubjectVersion>> byGuid = new HashMap<>();
@@ -145,13 +147,13 @@ public final class Subjects {
         spellings.compute(ours, (_, _) -> others.isEmpty() ? null : others);
     }
 
-    /// What takes a key out of the topic for good, however it was spelt.
+    /// Returns a tombstone for each spelling of a key in the topic.
     public List<SchemaRecord> tombstones(String key) {
         return Stream.concat(spellings.getOrDefault(key, Set.of()).stream().sorted(), Stream.of(key))
                 .map(each -> new SchemaRecord(each, null)).toList();
     }
 
-    /// By subject and version, the deleted ones too.
+    /// Returns all versions, including soft-deleted ones, ordered by subject and version.
     public Stream<SubjectVersion> all() {
         return versions.values().stream().flatMap(each -> each.values().stream());
     }
@@ -160,13 +162,13 @@ public final class Subjects {
         return versions.keySet().stream().filter(each -> withDeleted || latest(each, false) != null).toList();
     }
 
-    /// The oldest first.
+    /// Returns a subject's versions, the oldest first.
     public List<SubjectVersion> versions(String subject, boolean withDeleted) {
         return versions.getOrDefault(subject, Collections.emptyNavigableMap()).values().stream()
                 .filter(each -> withDeleted || !each.isDeleted()).toList();
     }
 
-    /// Null if there is none.
+    /// Returns a subject's latest version, or null if there is none.
     public SubjectVersion latest(String subject, boolean withDeleted) {
         for (SubjectVersion each : versions.getOrDefault(subject,
                 Collections.emptyNavigableMap()).reversed().values()) {
@@ -175,7 +177,7 @@ public final class Subjects {
         return null;
     }
 
-    /// Deleted or not; null if there is none.
+    /// Returns a version even if it is soft-deleted, or null if there is none.
     public SubjectVersion version(String subject, int number) {
         return versions.getOrDefault(subject, Collections.emptyNavigableMap()).get(number);
     }
@@ -200,13 +202,13 @@ public final class Subjects {
         return configs.keySet().stream().sorted().toList();
     }
 
-    /// In any context.
+    /// Whether any context has a schema with this id.
     public boolean hasId(int id) {
         for (String each : highestIds.keySet()) if (byId.containsKey(new Id(each, id))) return true;
         return false;
     }
 
-    /// The highest ever given, by context.
+    /// Returns the highest schema id ever assigned or reserved, by context.
     public Map<String, Integer> highestIds() {
         return Collections.unmodifiableMap(highestIds);
     }
@@ -215,17 +217,17 @@ public final class Subjects {
         return List.copyOf(contexts);
     }
 
-    /// What is set under exactly this name; null if nothing is.
+    /// Returns a scope's own config, without inherited values, or null if it has none.
     public Map<String, Object> config(String scope) {
         return configs.get(scope);
     }
 
-    /// As [#config].
+    /// Returns a scope's own mode, or null if it has none.
     public String mode(String scope) {
         return modes.get(scope);
     }
 
-    /// Characters of all versions.
+    /// Returns the total size of all versions in characters.
     public long size() {
         return size;
     }

@@ -1,2 +1,3 @@
-/// The topic `_schemas`: its records, what they add up to, and how one is added.
+/// The registry's storage in the topic `_schemas`: the record format, the state built from the records, and conditional
+/// appends.
 package moldau.registry.store;

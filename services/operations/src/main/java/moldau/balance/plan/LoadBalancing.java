@@ -10,13 +10,13 @@ import java.util.List;
 /// One number says how uneven the cluster is: the sum of the squared loads of all brokers, over all measures, each
 /// relative to its mean. A move, or an exchange of two replicas, is made only if it lowers that number. One measure can
 /// therefore never undo another, and no replica moves back and forth.
-final class LoadEvening {
+final class LoadBalancing {
     /// How many of a broker's replicas are examined for one move. This bounds the time for large clusters.
     private static final int EXAMINED_MAX = 512;
     /// Among how many possible moves the best one is chosen.
     private static final int CHOICES_MAX = 24;
     private static final int PASSES_MAX = 4;
-    /// A move must narrow a gap by at least this share of what it carries.
+    /// A move must reduce the load difference of two brokers by at least this fraction of the load that it moves.
     private static final double EFFECT_LEAST = 0.1;
     private static final double OVERSHOOT_DISCOUNT = 0.001;
     private static final double GAIN_LEAST = 1e-12;
@@ -34,7 +34,8 @@ final class LoadEvening {
         /// A gap between two brokers is left alone up to this share of the mean, and up to `gapLeast`.
         final double tolerance;
         final double gapLeast;
-        /// A lower mean counts as this one, so that a trickle of traffic does not weigh as much as all the bytes.
+        /// The lower bound of the mean by which loads are normalized, so that a trickle of traffic does not weigh as
+        /// much as all the bytes.
         final double meanLeast;
 
         Measure(MoveReason reason, double weight, double tolerance, double gapLeast, double meanLeast) {
@@ -45,7 +46,7 @@ final class LoadEvening {
             this.meanLeast = meanLeast;
         }
 
-        /// @param partition null for none
+        /// Returns one replica's load by this measure, or 0 if `partition` is null.
         double of(DraftPartition partition) {
             return partition == null ? 0 : this == BYTES ? partition.bytes : this == TRAFFIC ? partition.traffic : 1;
         }
@@ -73,8 +74,8 @@ final class LoadEvening {
     private final Holder[] holders;
     private final double[] means = new double[Measure.ALL.length];
 
-    /// @param use the share up to which a disk may be filled
-    LoadEvening(PlacementDraft draft, double use) {
+    /// @param use the highest allowed disk usage, as a fraction
+    LoadBalancing(PlacementDraft draft, double use) {
         this.draft = draft;
         this.use = use;
         Holder[] all = draft.brokers.stream().map(Holder::new).toArray(Holder[]::new);
@@ -100,7 +101,8 @@ final class LoadEvening {
         }
     }
 
-    /// Works in rounds. A round serves only the widest gaps, so that replicas do not pass through a third broker.
+    /// Balances one measure in rounds. Each round pairs only the brokers with the largest differences, so that replicas
+    /// do not pass through a third broker.
     private boolean even(Measure measure) {
         double tolerance = Math.max(measure.gapLeast, measure.tolerance * means[measure.ordinal()]);
         var isExhausted = new boolean[draft.brokers.size()][draft.brokers.size()];
@@ -183,7 +185,7 @@ final class LoadEvening {
             source.cursor = (source.cursor + 1) % size;
             DraftPartition each = source.movable.get(source.cursor);
             if (each.keepsRacks(each.slotOf(source.broker), target.broker)
-                    && draft.acceptsForEvening(target.broker, each, use)) {
+                    && draft.acceptsForBalancing(target.broker, each, use)) {
                 found[count++] = source.cursor;
             }
         }
@@ -203,7 +205,8 @@ final class LoadEvening {
             double mean = means[each.ordinal()];
             gain += each.weight * shifted * (gap - shifted) / (mean * mean);
         }
-        // A broker that falls far below the mean may never recover: it may already hold all the small partitions.
+        // Penalize a move that leaves the source far below the mean. It may never be refilled, because it may already
+        // hold all the small partitions.
         double left = source.load(wanted) - wanted.of(given) + wanted.of(taken);
         return left < (1 - wanted.tolerance) * means[wanted.ordinal()] ? gain * OVERSHOOT_DISCOUNT : gain;
     }

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.registry.json.PlainJson;
 
-/// Where a reader's JSON Schema refuses what a writer's allows. In general that cannot be decided: what is not seen
-/// to be allowed counts as refused. As other registries have it, `oneOf` is read as `anyOf`, and a property with a
-/// default may become required.
-final class JsonNarrowings {
-    /// Of [JsonEffort].
+/// Finds the incompatibilities of two JSON Schemas: where the reader's rejects a value that the writer's allows. That
+/// cannot be decided in general, so whatever is not provably compatible is reported. As in other registries, `oneOf` is
+/// treated as `anyOf`, and a property with a default may become required.
+final class JsonCompatibility {
+    /// The cost of one comparison in the budget of [JsonEffort].
     private static final int STEPS_PER_COMPARISON = 5;
     private static final int DEPTH_MAX = 200;
     private static final List<String> CHOICES = List.of("anyOf", "oneOf");
@@ -41,7 +41,7 @@ final class JsonNarrowings {
             "exclusiveMaximum", "minLength", "maxLength", "prefixItems", "items", "additionalItems", "minItems",
             "maxItems", "uniqueItems", "minContains", "properties", "patternProperties", "additionalProperties",
             "required", "minProperties", "maxProperties")).flatMap(List::stream).collect(Collectors.toSet());
-    /// The letters with which all that fits a pattern begins.
+    /// Extracts the literal prefix of an anchored regular expression.
     private static final Pattern BEGINNING = Pattern.compile("\\^(?>([\\w-]*)(?![?*{]))[^|]*");
 
     /// Pairs of schemas, by identity.
@@ -57,32 +57,32 @@ final class JsonNarrowings {
         }
     }
 
-    /// Those that are being compared: who comes to them again has gone round a circle and found nothing.
+    /// The pairs of schemas that are being compared. Reaching one again means a cycle, which adds no incompatibility.
     private final Pairs open = new Pairs();
     private final boolean isLenient;
     private List<String> found = new ArrayList<>();
     private int depth;
 
-    private JsonNarrowings(boolean isLenient) {
+    private JsonCompatibility(boolean isLenient) {
         this.isLenient = isLenient;
     }
 
     /// @param isLenient whether the writer is trusted to send no property that its schema does not name
     static List<String> of(Object reader, Object writer, boolean isLenient) {
-        var narrowings = new JsonNarrowings(isLenient);
+        var narrowings = new JsonCompatibility(isLenient);
         try {
             return JsonEffort.bounded(0, () -> {
                 narrowings.compare(reader, writer, "#");
                 return narrowings.found.stream().distinct().toList();
             });
-        } catch (JsonEffort.TooInvolved | PatternSyntaxException | StackOverflowError e) {
+        } catch (JsonEffort.TooComplex | PatternSyntaxException | StackOverflowError e) {
             return List.of("#: the schemas are too complex to compare");
         }
     }
 
     private void step() {
         JsonEffort.current().spend(STEPS_PER_COMPARISON);
-        if (depth > DEPTH_MAX) throw new JsonEffort.TooInvolved();
+        if (depth > DEPTH_MAX) throw new JsonEffort.TooComplex();
     }
 
     private void compare(Object reader, Object writer, String path) {
@@ -139,7 +139,8 @@ final class JsonNarrowings {
         return schema.keySet().stream().filter(ASSERTIONS::contains).collect(Collectors.toSet());
     }
 
-    /// In a value, and among the names of properties, `description` is no annotation.
+    /// Compares one keyword's values. Inside `const` and `enum`, and as a property's name, a key such as `description`
+    /// is significant and not an annotation.
     private boolean isSameKeyword(Object keyword, Object one, Object other, Pairs seen) {
         if (keyword.equals("const") || keyword.equals("enum")) return same(one, other);
         boolean hasNames = keyword.equals("properties") || keyword.equals("patternProperties")
@@ -168,7 +169,8 @@ final class JsonNarrowings {
         return areSame;
     }
 
-    /// A writer and its parts as one. What two of them say differently is said once, so that it allows no less.
+    /// Merges a writer's schema with its `allOf` and `$ref` parts. If two have the same keyword, only one is kept, so
+    /// the result allows at least the same values.
     private JsonKeywords merged(JsonKeywords writer) {
         if (writer.parts().isEmpty()) return writer;
         depth++;
@@ -229,7 +231,7 @@ final class JsonNarrowings {
                 .noneMatch(other -> asksTheSame(other, each))).toList();
     }
 
-    /// Is equal for schemas that ask the same, and differs for most others.
+    /// Returns a grouping key that is equal for schemas with the same constraints, and differs for most others.
     private Object outline(Object schema) {
         JsonKeywords keywords = JsonKeywords.of(schema);
         if (keywords.all().get("$ref") instanceof JsonDocuments.Pointer it) keywords = JsonKeywords.of(it.target);
@@ -280,7 +282,7 @@ final class JsonNarrowings {
         }
     }
 
-    /// The value in a form that is equal where values are the same, so that long lists need not be compared in pairs.
+    /// Returns a canonical form of a value for hashing, so that long enums need not be compared pairwise.
     private Object comparable(Object value) {
         step();
         return switch (value) {
@@ -357,7 +359,7 @@ final class JsonNarrowings {
                     writer.map("patternProperties").getOrDefault(each, writer.others()),
                     path + "/patternProperties/" + each);
             if (writer.map("patternProperties").containsKey(each)) continue;
-            // A name that fits a new pattern may be written by one of the old.
+            // A property that matches the reader's new pattern may also match one of the writer's patterns.
             writer.map("patternProperties").forEach((old, schema) -> {
                 if (areApart(each, old)) return;
                 compare(reader.map("patternProperties").get(each), schema, path + "/patternProperties/" + each);

@@ -4,14 +4,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/// A view of the cluster that is worked out every so often, and only while somebody looks, or has
-/// lately if it [#lingers]. Who asks gets the newest there is at once; only the first one waits, or who comes after
-/// a long pause.
-final class Kept<T> {
-    /// A view this much older than it should be is not shown any more.
+/// A cached view of the cluster. It is refreshed periodically, but only while it is being requested, and for a while
+/// afterwards if it [#lingers]. Callers get the cached view at once; only the first caller waits, and the first after a
+/// long pause.
+final class CachedView<T> {
+    /// A cached view expires after this many refresh intervals.
     private static final int TOO_OLD = 8;
 
-    /// Who can do without a view waits no longer for the first one.
+    /// How long [#soon] waits for the first view before it returns null.
     private static final long PATIENCE_MS = 50;
     private static final long FIRST_MS = 10_000;
 
@@ -27,20 +27,21 @@ final class Kept<T> {
     private long askedNanos;
     private boolean isSampling;
 
-    /// @param next works out the view, given the one before (null at first)
-    Kept(long everyMs, UnaryOperator<T> next) {
+    /// @param next computes the view from the previous one, which is null at first
+    CachedView(long everyMs, UnaryOperator<T> next) {
         this(everyMs, next, _ -> true);
     }
 
-    /// @param isWhole whether a view has all that it should; if not, the next one is worked out at once
-    Kept(long everyMs, UnaryOperator<T> next, Predicate<T> isWhole) {
+    /// @param isWhole whether a view is complete; if not, the next one is computed at once
+    CachedView(long everyMs, UnaryOperator<T> next, Predicate<T> isWhole) {
         this.next = next;
         this.isWhole = isWhole;
         this.everyNanos = TimeUnit.MILLISECONDS.toNanos(everyMs);
     }
 
-    /// Goes on for so long after the last look, so that charts have no gap where somebody looked away.
-    synchronized Kept<T> lingers(long ms) {
+    /// Keeps refreshing for `ms` after the last request, so that charts have no gap when the user briefly leaves the
+    /// page.
+    synchronized CachedView<T> lingers(long ms) {
         lingerNanos = TimeUnit.MILLISECONDS.toNanos(ms);
         return this;
     }
@@ -52,7 +53,8 @@ final class Kept<T> {
         Thread.ofVirtual().start(this::sample);
     }
 
-    /// Once in each of the [Moments]. A cluster that does not answer, or was closed, ends it until the next look.
+    /// Refreshes the view once per interval, aligned with the time steps of [Moments]. A failure, such as an
+    /// unreachable cluster or closed clients, stops the loop until the next request.
     private void sample() {
         long everyMs = TimeUnit.NANOSECONDS.toMillis(everyNanos);
         try {
@@ -73,7 +75,7 @@ final class Kept<T> {
         return System.nanoTime() - askedNanos < lingerNanos;
     }
 
-    /// Whether the caller is the one who works out the next view.
+    /// Claims the next refresh for this thread. Returns false if a refresh is already running.
     private synchronized boolean begins() {
         if (isBusy) return false;
         isBusy = true;
@@ -94,14 +96,14 @@ final class Kept<T> {
                 refreshSoon();
                 return value;
             }
-            // Somebody works the first one out already: two would take longer.
+            // If another thread is already computing the first view, wait for it. Computing it twice would take longer.
             if (value == null && isBusy) await(FIRST_MS);
             if (value != null && System.nanoTime() - atNanos < everyNanos) return value;
         }
         return refresh();
     }
 
-    /// Until there is a view, or whoever works it out has given up.
+    /// Waits up to `ms` until there is a view, or the running refresh has failed.
     private synchronized void await(long ms) {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ms);
         try {
@@ -114,12 +116,12 @@ final class Kept<T> {
         }
     }
 
-    /// Has the next view worked out without waiting for it.
+    /// Starts a refresh in the background, unless one is running.
     void refreshSoon() {
         if (begins()) Thread.ofVirtual().start(this::refreshQuietly);
     }
 
-    /// The newest view there is, however old; null if there is none within a moment.
+    /// Returns the cached view however old it is, or null if there is none after a short wait.
     synchronized T soon() {
         asked();
         if (value == null || System.nanoTime() - atNanos >= everyNanos) refreshSoon();
@@ -127,13 +129,13 @@ final class Kept<T> {
         return value;
     }
 
-    /// As [#get], and waits where what there is has gaps.
+    /// Like [#get], but refreshes synchronously if the cached view is incomplete.
     T whole() {
         T now = get();
         return isWhole.test(now) ? now : refresh();
     }
 
-    /// So that who changed something sees it.
+    /// Invalidates the cached view, so that a user who has changed something sees the change.
     synchronized void forget() {
         changes++;
         expire();
@@ -147,7 +149,8 @@ final class Kept<T> {
         try {
             refresh();
         } catch (RuntimeException | Error e) {
-            // The old view grows too old, and then whoever asks is told why.
+            // The failure is not lost: the cached view expires, and the next caller then refreshes it and gets the
+            // exception.
             giveUp();
         }
     }
@@ -163,7 +166,7 @@ final class Kept<T> {
         synchronized (this) {
             value = now;
             atNanos = System.nanoTime();
-            // A view that was begun before a change may lack it.
+            // A refresh that began before an invalidation may have missed the change.
             if (changes != changesBefore) expire();
             isBusy = false;
             notifyAll();

@@ -14,19 +14,20 @@ import java.util.function.Function;
 
 /// Where a reader's `.proto` file loses or misreads what a writer's may write, by the rules of Protobuf's guide on
 /// updating a message.
-final class ProtoBreaks {
+final class ProtoCompatibility {
     private final List<String> found = new ArrayList<>();
     private final Set<List<Descriptor>> compared = new HashSet<>();
-    /// A chain of messages may be longer than a stack is deep.
+    /// The pairs of messages still to compare. A queue replaces recursion, which a long chain of messages could
+    /// overflow.
     private final Queue<List<Descriptor>> waiting = new ArrayDeque<>();
 
-    private ProtoBreaks() {}
+    private ProtoCompatibility() {}
 
     static List<String> of(FileDescriptor reader, FileDescriptor writer) {
         if (!reader.getPackage().equals(writer.getPackage())) {
             return List.of("the package '" + writer.getPackage() + "' was renamed to '" + reader.getPackage() + "'");
         }
-        var breaks = new ProtoBreaks();
+        var breaks = new ProtoCompatibility();
         breaks.messages(reader::findMessageTypeByName, writer.getMessageTypes());
         for (List<Descriptor> pair; (pair = breaks.waiting.poll()) != null; ) breaks.fields(pair.get(0), pair.get(1));
         return breaks.found;
@@ -68,14 +69,15 @@ final class ProtoBreaks {
         for (OneofDescriptor each : reader.getRealOneofs()) oneOf(each, writer);
     }
 
-    /// The name of a oneof is not written, and may change.
+    /// Whether two oneofs have the same name or share a field. A oneof may be renamed, because its name is not
+    /// serialized.
     private static boolean isSame(OneofDescriptor reader, OneofDescriptor writer) {
         return reader.getName().equals(writer.getName()) || reader.getFields().stream()
                 .map(each -> writer.getContainingType().findFieldByNumber(each.getNumber()))
                 .anyMatch(each -> each != null && each.getRealContainingOneof() == writer);
     }
 
-    /// Of fields that are written side by side a oneof keeps the last.
+    /// Reports a reader's oneof whose fields the writer may set together, because the reader would keep only the last.
     private void oneOf(OneofDescriptor reader, Descriptor writer) {
         var independent = new HashSet<Object>();
         for (FieldDescriptor each : reader.getFields()) {
@@ -99,12 +101,12 @@ final class ProtoBreaks {
         } else if (isMessage) {
             message(reader.getMessageType(), writer.getMessageType());
         } else if (reader.isRepeated() != writer.isRepeated() && encoding(reader) != FieldDescriptor.Type.BYTES) {
-            // Repeated numbers are packed, and look like bytes to who expects one.
+            // Repeated numbers are packed, so they look like bytes to a reader that expects a single number.
             add(reader, "is repeated in only one of the schemas");
         }
     }
 
-    /// One type for all that can be read as each other.
+    /// Maps all wire-compatible types to the same representative.
     private static FieldDescriptor.Type encoding(FieldDescriptor field) {
         return switch (field.getType()) {
             case INT32, UINT32, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;

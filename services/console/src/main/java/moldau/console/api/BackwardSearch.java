@@ -15,16 +15,17 @@ import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
 
-/// One search: reads a topic from its newest records backwards, a stretch of each partition at a time, until a page
-/// is full or it has taken long enough. Every record is either looked at or left for the search that goes on.
-final class Backwards {
-    /// What was found, and from where a later search goes on.
+/// One search of a topic, from its newest records backwards. Each round reads one range of offsets (a stretch) per
+/// partition, until the page is full or the time is up. No record is skipped: it is either examined, or left for the
+/// request that continues the search.
+final class BackwardSearch {
+    /// The result of a search, and the offsets at which the next request continues.
     ///
     /// @param records as JSON, the newest first
-    /// @param next first offset that was read, of each partition; at the start there is nothing more
+    /// @param next per partition, the offset below which the search continues; the log start offset if nothing is left
     /// @param covered how many offsets this search has finished with
     /// @param left how many offsets lie before `next`
-    /// @param stretch how many offsets of each partition the last whole round has read
+    /// @param stretch how many offsets per partition the last complete round has read
     record Found(List<String> records, List<RecordOutcomes.Position> transactional, long read,
             Map<TopicPartition, Long> next, long covered, long left, long stretch) {
         boolean isAll() {
@@ -33,17 +34,19 @@ final class Backwards {
     }
 
     private static final Duration PATIENCE = Duration.ofSeconds(3);
-    /// A round that has begun may take this much longer, because an unfinished stretch has to be read again.
+    /// How long a round may run past the search's deadline, because an unfinished offset range has to be read again.
     private static final Duration OVERTIME = Duration.ofSeconds(2);
-    /// A search that has read nothing yet waits longer: going on from where it began would lead nowhere.
+    /// The timeout of the first round. It is longer, because a search that returns without reading anything makes no
+    /// progress.
     private static final Duration FIRST_PATIENCE = Duration.ofSeconds(15);
-    /// Nothing is known of the size of records before the first stretch.
+    /// The offsets per partition in the first round. They are few, because the size of the records is still unknown.
     private static final int STRETCH_FIRST = 4;
     private static final int STRETCH_MAX = 20_000;
-    /// Of all partitions together, so that a round is over well within the patience.
+    /// The bytes to read per round from all partitions together, so that a round ends well before the search's
+    /// deadline.
     private static final long ROUND_BYTES = 32 << 20;
 
-    /// What has come of one partition in one round.
+    /// The offset range that one round reads from one partition, and what has been read of it so far.
     private static final class Stretch {
         private final long from;
         private long records;
@@ -64,8 +67,8 @@ final class Backwards {
     private long read;
     private long recordBytes = 1;
 
-    /// @param before offsets behind the newest records that are wanted
-    Backwards(CallerClients cluster, RecordReader reader, Map<TopicPartition, Long> before, RecordSearch search,
+    /// @param before per partition, the exclusive end offset from which the search goes backwards
+    BackwardSearch(CallerClients cluster, RecordReader reader, Map<TopicPartition, Long> before, RecordSearch search,
             RecordPage page) {
         this.reader = reader;
         this.cluster = cluster;
@@ -103,7 +106,7 @@ final class Backwards {
                 .mapToLong(each -> Math.max(0, each.getValue() - starts.getOrDefault(each.getKey(), 0L))).sum();
     }
 
-    /// Of the partitions that may still have records for the page.
+    /// Returns the next offset range of each partition that may still have records for the page.
     private Map<TopicPartition, Stretch> nextRound(Map<TopicPartition, Long> starts, long length) {
         var round = new HashMap<TopicPartition, Stretch>();
         reached.forEach((partition, end) -> {
@@ -114,9 +117,10 @@ final class Backwards {
         return round;
     }
 
-    /// A stretch counts only if it was read to its end: what is behind a gap could not be told to the next search.
+    /// Reads one round. A range that was not read to its end is discarded, because the next request continues from one
+    /// offset per partition, which cannot describe a gap.
     ///
-    /// @return how many were
+    /// @return the number of ranges that were read completely
     private int read(Map<TopicPartition, Stretch> round, long deadline) {
         if (round.isEmpty()) return 0;
         Consumer consumer = reader.consumer();
@@ -131,7 +135,8 @@ final class Backwards {
                 partitions.add(partition);
                 take(partition, each, open);
             });
-            // Markers and compaction leave offsets without records, so that only the position tells the end.
+            // Transaction markers and compaction leave offsets without records, so only the consumer's position shows
+            // that a range is finished.
             List<TopicPartition> moved = List.copyOf(partitions.isEmpty() ? open.keySet() : partitions);
             for (TopicPartition each : moved) {
                 if (!open.containsKey(each) || consumer.position(each) < reached.get(each)) continue;
@@ -147,7 +152,7 @@ final class Backwards {
         Received record = written.record();
         Stretch stretch = open.get(partition);
         if (stretch == null || record.offset() >= reached.get(partition)) return;
-        // A record whose timestamp is out of order takes its turn with its neighbors in the partition.
+        // A record whose timestamp is out of order is ranked with its neighbors in the partition.
         stretch.newestMs = Math.max(stretch.newestMs, record.timestampMs());
         RecordPage.Rank following = oldest.get(partition);
         long turnMs = following == null ? stretch.newestMs : Math.min(stretch.newestMs, following.turnMs());

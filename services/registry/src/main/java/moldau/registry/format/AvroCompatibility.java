@@ -11,21 +11,21 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.SchemaIncompatibilityType;
 
-/// Where a reader's schema of Avro cannot read what a writer's writes.
+/// Finds the incompatibilities between an Avro reader schema and a writer schema.
 ///
-/// Avro's own comparison has the last word, but comes second. It believes any default, and it tells a fault once for
-/// each way that leads to it, which doubles with every record that uses another one twice.
-final class AvroBreaks {
+/// The Avro library's own check runs only if this one finds nothing. It accepts invalid defaults, and reports a fault
+/// once per path that leads to it, which doubles with every record type that uses another one twice.
+final class AvroCompatibility {
     private static final int FAULTS_MAX = 100;
 
     private final List<String> found = new ArrayList<>();
     private final Map<Schema, Set<Schema>> compared = new IdentityHashMap<>();
     private final AvroWriting defaults = new AvroWriting();
 
-    private AvroBreaks() {}
+    private AvroCompatibility() {}
 
     static List<String> of(Schema reader, Schema writer) {
-        var breaks = new AvroBreaks();
+        var breaks = new AvroCompatibility();
         try {
             breaks.compare(reader, writer, "");
             if (breaks.found.isEmpty()) breaks.askAvro(reader, writer, "");
@@ -58,7 +58,8 @@ final class AvroBreaks {
         }
     }
 
-    /// Avro's comparison is content with any branch of the same short name, but its readers go by the full name.
+    /// Compares a writer's type with a reader's union. The full name is tried first, as Avro's readers do, although its
+    /// compatibility check accepts any branch with the same short name.
     private void union(Schema reader, Schema writer, String path) {
         Integer named = reader.getIndexNamed(writer.getFullName());
         if (named != null && reader.getTypes().get(named).getType() == writer.getType()) {
@@ -89,7 +90,7 @@ final class AvroBreaks {
             Schema.Field written = SchemaCompatibility.lookupWriterField(writer, each);
             if (written != null) {
                 compare(each.schema(), written.schema(), at + "/type");
-            } else if (!each.hasDefaultValue() || !defaults.canPreset(each)) {
+            } else if (!each.hasDefaultValue() || !defaults.hasValidDefault(each)) {
                 add(at, "the field '" + each.name() + "' is missing from the writer's schema and "
                         + (each.hasDefaultValue() ? "its default does not match its type" : "has no default"),
                         SchemaIncompatibilityType.READER_FIELD_MISSING_DEFAULT_VALUE);

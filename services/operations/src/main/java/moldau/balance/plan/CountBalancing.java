@@ -4,19 +4,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Evens out something that is counted: the replicas of light partitions, or the preferred leaders.
+/// Balances a count across brokers: the replicas of small and quiet partitions, or the preferred leaders.
 ///
-/// Each topic is spread first, so that an idle topic with many partitions cannot stand in for a busy one. The totals
-/// are then evened out by moves that make no topic less even. Every move lowers the sum of the squared counts of its
-/// topic, or keeps it and lowers that of the totals, so the evening ends.
-abstract sealed class CountEvening {
+/// Each topic is spread first, so that an idle topic with many partitions cannot offset a busy one. The totals are then
+/// balanced by moves that make no topic less even. Every move lowers the sum of the squared counts of its topic, or
+/// keeps it and lowers that of the totals, so the algorithm terminates.
+abstract sealed class CountBalancing {
     final PlacementDraft draft;
     final DraftBroker[] takers;
     private final List<List<DraftPartition>> topics = new ArrayList<>();
     private final int[] totals;
     private final int[] ofTopic;
 
-    private CountEvening(PlacementDraft draft, List<DraftPartition> partitions) {
+    private CountBalancing(PlacementDraft draft, List<DraftPartition> partitions) {
         this.draft = draft;
         this.takers = draft.takers().toArray(DraftBroker[]::new);
         this.totals = new int[draft.brokers.size()];
@@ -29,18 +29,18 @@ abstract sealed class CountEvening {
         }
     }
 
-    /// @param use the share up to which a disk may be filled
+    /// @param use the highest allowed disk usage, as a fraction
     static void replicas(PlacementDraft draft, double use) {
-        CountEvening evening = new OfReplicas(draft, use);
-        evening.run();
+        CountBalancing balancing = new OfReplicas(draft, use);
+        balancing.run();
     }
 
     static void leaders(PlacementDraft draft) {
-        CountEvening evening = new OfLeaders(draft);
-        evening.run();
+        CountBalancing balancing = new OfLeaders(draft);
+        balancing.run();
     }
 
-    /// How many of the partition's replicas count, from the first on.
+    /// Returns how many of the partition's replicas are counted: all, or only the preferred leader.
     abstract int slots(DraftPartition partition);
 
     abstract boolean mayChange(DraftPartition partition);
@@ -141,7 +141,7 @@ abstract sealed class CountEvening {
         return least;
     }
 
-    private static final class OfReplicas extends CountEvening {
+    private static final class OfReplicas extends CountBalancing {
         private final double use;
 
         OfReplicas(PlacementDraft draft, double use) {
@@ -166,7 +166,7 @@ abstract sealed class CountEvening {
 
         @Override
         boolean accepts(DraftPartition partition, int slot, DraftBroker target) {
-            return partition.keepsRacks(slot, target) && draft.acceptsForEvening(target, partition, use);
+            return partition.keepsRacks(slot, target) && draft.acceptsForBalancing(target, partition, use);
         }
 
         @Override
@@ -175,7 +175,7 @@ abstract sealed class CountEvening {
         }
     }
 
-    private static final class OfLeaders extends CountEvening {
+    private static final class OfLeaders extends CountBalancing {
         OfLeaders(PlacementDraft draft) {
             super(draft, draft.partitions);
         }
@@ -195,7 +195,7 @@ abstract sealed class CountEvening {
             return partition.brokers;
         }
 
-        /// A broker whose disk is nearly full would have to hand the leadership back.
+        /// Rejects a broker whose disk is nearly full, because it would soon have to give up the leadership again.
         @Override
         boolean accepts(DraftPartition partition, int slot, DraftBroker target) {
             int disk = partition.disks[partition.slotOf(target)];

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-class KeptTest {
+class CachedViewTest {
     private static final long HOUR_MS = 3_600_000;
 
-    private final Kept<Integer> kept = new Kept<>(HOUR_MS, _ -> readWhileTheFirstChangeIsMade());
+    private final CachedView<Integer> kept = new CachedView<>(HOUR_MS, _ -> readWhileTheFirstChangeIsMade());
     private int topics;
 
     private int readWhileTheFirstChangeIsMade() {
