@@ -49,7 +49,7 @@ public final class ShareGroups {
     ///
     /// @throws Refused with `GROUP_ID_NOT_FOUND` if there is no share group of that name
     public ShareGroupDescribeResponse.Group describe(String group, boolean withOperations) {
-        var answer = ask(group, new ShareGroupDescribeRequest(List.of(group), withOperations),
+        var answer = callCoordinator(group, new ShareGroupDescribeRequest(List.of(group), withOperations),
                 ShareGroupDescribeResponse.class);
         var found = Groups.only(group, answer.groups(), ShareGroupDescribeResponse.Group::groupId);
         Refused.check(found.errorCode(), "group " + group, found.errorMessage());
@@ -98,7 +98,8 @@ public final class ShareGroups {
         var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(group,
                 wanted == null ? null : byTopic(wanted, TopicPartition::partition,
                         DescribeShareGroupOffsetsRequest.Topic::new), withState)));
-        var found = Groups.only(group, ask(group, request, DescribeShareGroupOffsetsResponse.class).groups(),
+        var found = Groups.only(group,
+                callCoordinator(group, request, DescribeShareGroupOffsetsResponse.class).groups(),
                 DescribeShareGroupOffsetsResponse.Group::groupId);
         Refused.check(found.errorCode(), "group " + group, found.errorMessage());
         var all = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
@@ -175,7 +176,7 @@ public final class ShareGroups {
             String group, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition> rows) {
         var request = new AlterShareGroupOffsetsRequest(
                 group, byTopic(rows.keySet(), rows::get, AlterShareGroupOffsetsRequest.Topic::new));
-        var answer = ask(group, request, AlterShareGroupOffsetsResponse.class);
+        var answer = callCoordinator(group, request, AlterShareGroupOffsetsResponse.class);
         Refused.check(answer.errorCode(), "group " + group, answer.errorMessage());
         var refusals = new TreeMap<TopicPartition, Refused>();
         for (var topic : answer.responses()) {
@@ -194,7 +195,7 @@ public final class ShareGroups {
     public SortedMap<String, Refused> deleteOffsets(String group, Collection<String> topics) {
         var request = new DeleteShareGroupOffsetsRequest(
                 group, topics.stream().map(DeleteShareGroupOffsetsRequest.Topic::new).toList());
-        var answer = ask(group, request, DeleteShareGroupOffsetsResponse.class);
+        var answer = callCoordinator(group, request, DeleteShareGroupOffsetsResponse.class);
         Refused.check(answer.errorCode(), "group " + group, answer.errorMessage());
         var refusals = new TreeMap<String, Refused>();
         for (var row : answer.responses()) {
@@ -204,7 +205,7 @@ public final class ShareGroups {
         return refusals;
     }
 
-    private <A extends Response> A ask(String group, Request request, Class<A> type) {
+    private <A extends Response> A callCoordinator(String group, Request request, Class<A> type) {
         return groups.ask(group, request, Short.MAX_VALUE, type);
     }
 

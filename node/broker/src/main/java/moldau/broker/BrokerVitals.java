@@ -55,7 +55,7 @@ record BrokerVitals(
         for (BrokerLoop loop : loops) {
             Shard shard = loop.shard();
             ClientConnections of = loop.connections();
-            asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
+            asked.add(queryLoop(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
                     loop.local().groups().figures(), loop.tierFigures(), loop.followerFigures(),
                     loop.cleanerFigures(),
                     new CoordinatorLoads(loop.local().groups().loadTimes(), loop.local().transactions().loadTimes()),
@@ -65,11 +65,11 @@ record BrokerVitals(
             shard.waits().tell(to);
             of.meters().tell(to);
         }
-        tellDirectories(to);
+        reportDirectories(to);
         queueRoom.tell(to);
         for (Consumer<Readings> each : shared) each.accept(to);
         clients.tell(to, loops.getFirst().shard().clock().nowNanos());
-        PartitionFigures.tellNone(to);
+        PartitionFigures.reportZeros(to);
         var followers = new ArrayList<FollowerFigures>();
         var loads = new ArrayList<CoordinatorLoads>();
         var cleaners = new ArrayList<CleanerFigures>();
@@ -96,8 +96,10 @@ record BrokerVitals(
     List<LastingFailure> backgroundFailures(int node) {
         record Work(String uploadFailure, CleanerFigures cleaner) {}
         var asked = new ArrayList<Asked<Work>>();
-        for (BrokerLoop loop : loops) asked.add(ask(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures())));
-        Asked<LastingFailure> ofStrays = ask(loops.getFirst(), strays::warning);
+        for (BrokerLoop loop : loops) {
+            asked.add(queryLoop(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures())));
+        }
+        Asked<LastingFailure> ofStrays = queryLoop(loops.getFirst(), strays::warning);
         String uploadFailure = null;
         var uncleanable = new TreeSet<String>();
         for (Asked<Work> each : asked) {
@@ -125,7 +127,7 @@ record BrokerVitals(
     /// The replicas that stay offline because bugs have ended them too often.
     List<String> offlineAfterBugs() {
         var asked = new ArrayList<Asked<List<String>>>();
-        for (BrokerLoop loop : loops) asked.add(ask(loop, loop.assigned()::offlineAfterBugs));
+        for (BrokerLoop loop : loops) asked.add(queryLoop(loop, loop.assigned()::offlineAfterBugs));
         return asked.stream().map(Asked::await).filter(Objects::nonNull).flatMap(List::stream).sorted().toList();
     }
 
@@ -134,7 +136,7 @@ record BrokerVitals(
     /// @return the figures of this broker's partitions, or null if an event loop does not respond
     List<PartitionFigures> glance(Readings to) {
         var asked = new ArrayList<Asked<List<PartitionFigures>>>();
-        for (BrokerLoop loop : loops) asked.add(ask(loop, () -> PartitionFigures.of(loop.shard())));
+        for (BrokerLoop loop : loops) asked.add(queryLoop(loop, () -> PartitionFigures.of(loop.shard())));
         List<PartitionFigures> all = joined(asked);
         // The counters are read last. A loop counts a request after sending the response, and has finished that by now.
         for (BrokerLoop loop : loops) {
@@ -155,11 +157,11 @@ record BrokerVitals(
         return all;
     }
 
-    private static <T> Asked<T> ask(BrokerLoop of, Supplier<T> question) {
+    private static <T> Asked<T> queryLoop(BrokerLoop of, Supplier<T> question) {
         return Asked.ask("event loop " + of.loop().index(), of.loop(), question);
     }
 
-    private void tellDirectories(Readings to) {
+    private void reportDirectories(Readings to) {
         to.value(DIRECTORIES, 0);
         to.value(CORDONED, 0);
         for (LogDir each : dirs.all()) {
@@ -178,7 +180,7 @@ record BrokerVitals(
             if (dirs.isOffline(each)) found.add("log directory " + each.path() + " failed: its partitions are offline");
         }
         var turns = new ArrayList<Asked<List<String>>>();
-        for (BrokerLoop each : loops) turns.add(ask(each, each::partitionsWithoutStore));
+        for (BrokerLoop each : loops) turns.add(queryLoop(each, each::partitionsWithoutStore));
         var withoutStore = new ArrayList<String>();
         for (Asked<List<String>> each : turns) {
             List<String> partitions = each.await();
@@ -196,7 +198,7 @@ record BrokerVitals(
     /// Logs that are still being opened.
     int openingCount() {
         var asked = new ArrayList<Asked<Integer>>();
-        for (BrokerLoop each : loops) asked.add(ask(each, each.assigned()::openingCount));
+        for (BrokerLoop each : loops) asked.add(queryLoop(each, each.assigned()::openingCount));
         int count = 0;
         for (Asked<Integer> each : asked) {
             Integer opening = each.await();

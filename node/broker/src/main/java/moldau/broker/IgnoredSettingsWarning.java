@@ -13,7 +13,7 @@ import moldau.state.cluster.Sorted;
 final class IgnoredSettingsWarning {
     private final NodeSettings node;
     /// The settings of all topics are looked through only when one has changed.
-    private Sorted<ConfigResource, Sorted<String, String>> judged;
+    private Sorted<ConfigResource, Sorted<String, String>> lastChecked;
     private List<PassedOver> passedOver = List.of();
 
     IgnoredSettingsWarning(NodeSettings node) {
@@ -22,8 +22,8 @@ final class IgnoredSettingsWarning {
 
     /// @param image null if it is not known, in which case the last one counts
     synchronized List<LastingFailure> under(ClusterImage image) {
-        if (image != null && image.configs() != judged) {
-            judged = image.configs();
+        if (image != null && image.configs() != lastChecked) {
+            lastChecked = image.configs();
             passedOver = StoredValues.passedOver(node, image);
         }
         if (passedOver.isEmpty()) return List.of();

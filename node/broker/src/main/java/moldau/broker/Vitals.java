@@ -33,7 +33,7 @@ import moldau.wire.mirror.MirrorReport;
 /// event loop only for as long as it takes to copy a few numbers.
 public final class Vitals {
     /// An event loop that does not run a query within this time counts as stuck.
-    private static final long PATIENCE_MS = 5_000;
+    private static final long QUERY_TIMEOUT_MS = 5_000;
     private static final String STUCK = "the metadata event loop is not responding";
     private static final Metric STATE = Metric.gauge("kafka.server", "KafkaServer", "BrokerState",
             "Broker state: 1 starting, 2 recovering, 3 running, 6 pending controlled shutdown, 7 shutting down");
@@ -125,19 +125,19 @@ public final class Vitals {
 
         /// @return null if the event loop does not respond in time
         T await() {
-            return answer.completeOnTimeout(null, PATIENCE_MS, TimeUnit.MILLISECONDS).join();
+            return answer.completeOnTimeout(null, QUERY_TIMEOUT_MS, TimeUnit.MILLISECONDS).join();
         }
     }
 
-    private <T> Asked<T> ask(Supplier<T> question) {
+    private <T> Asked<T> queryLoop(Supplier<T> question) {
         return Asked.ask("the metadata event loop", loop, question);
     }
 
     /// Returns the current values of all metrics, except those of an event loop that does not respond.
     public Readings readings() {
         var to = new Readings();
-        var asked = ask(() -> new Central(centre.quorum(), centre.metadataFigures(), centre.image(), centre.standing(),
-                controller == null ? null : controller.connections()));
+        var asked = queryLoop(() -> new Central(centre.quorum(), centre.metadataFigures(), centre.image(),
+                centre.standing(), controller == null ? null : controller.connections()));
         if (broker != null) broker.tell(to);
         quotas.tell(to);
         plugins.tell(to);
@@ -175,7 +175,7 @@ public final class Vitals {
 
     public Glance glance() {
         var counted = new Readings();
-        Asked<ClusterImage> image = ask(() -> centre.silenceMs() > 0 ? null : centre.image());
+        Asked<ClusterImage> image = queryLoop(() -> centre.silenceMs() > 0 ? null : centre.image());
         List<PartitionFigures> partitions = broker == null ? null : broker.glance(counted);
         return new Glance(counted, image.await(), partitions, centre.certificateSeconds(),
                 broker == null ? List.of() : broker.queueRoom().shortages(),
@@ -184,7 +184,7 @@ public final class Vitals {
 
     /// Returns the cluster's metadata as this node knows it, or null if the metadata's event loop does not answer.
     public ClusterImage image() {
-        return ask(centre::image).await();
+        return queryLoop(centre::image).await();
     }
 
     /// Returns a message for each problem that makes this node unhealthy.
@@ -198,7 +198,7 @@ public final class Vitals {
     }
 
     private Asked<List<RefusedTopics.Refusal>> refusedTopics() {
-        return ask(() -> broker == null ? List.of() : broker.refusedTopics().current(centre.image()));
+        return queryLoop(() -> broker == null ? List.of() : broker.refusedTopics().current(centre.image()));
     }
 
     /// Returns all that keeps failing on this node, whether or not it makes the node unhealthy.
@@ -206,7 +206,7 @@ public final class Vitals {
     /// @param node the id of this node
     public List<LastingFailure> lastingFailures(int node) {
         Asked<List<RefusedTopics.Refusal>> refused = refusedTopics();
-        Asked<ClusterImage> image = ask(centre::image);
+        Asked<ClusterImage> image = queryLoop(centre::image);
         var found = new ArrayList<LastingFailure>();
         List<String> ailments = ownAilments();
         if (!ailments.isEmpty()) {
@@ -239,12 +239,12 @@ public final class Vitals {
     /// Returns what this node knows of the quorum without asking another node, or null if its event loop is stuck. A
     /// leader from which nothing has been heard for long counts as none.
     public QuorumFigures quorum() {
-        return ask(() -> centre.silenceMs() > 0 ? centre.quorum().withoutLeader() : centre.quorum()).await();
+        return queryLoop(() -> centre.silenceMs() > 0 ? centre.quorum().withoutLeader() : centre.quorum()).await();
     }
 
     private List<String> ownAilments() {
         var found = new ArrayList<String>();
-        var silence = ask(centre::silenceMs);
+        var silence = queryLoop(centre::silenceMs);
         if (broker != null) found.addAll(broker.ailments());
         found.addAll(plugins.ailments());
         found.addAll(centre.missingKeys());
@@ -263,7 +263,7 @@ public final class Vitals {
     /// Returns a message for each reason why this node is not ready for clients.
     public List<String> hindrances() {
         var found = new ArrayList<String>();
-        var standing = ask(centre::standing);
+        var standing = queryLoop(centre::standing);
         int opening = broker == null ? 0 : broker.openingCount();
         if (opening > 0) found.add(opening + (opening == 1 ? " log is" : " logs are") + " still being opened");
         Standing known = standing.await();

@@ -73,7 +73,7 @@ final class AdaptedLoginHandler implements LoginHandler {
 
     @Override
     public boolean accepts(String user, Secret password) {
-        return ask(handler -> {
+        return callHandler(handler -> {
             var verdict = new PlainAuthenticateCallback(password.reveal().toCharArray());
             handler.handle(new Callback[] {new NameCallback("username", user), verdict});
             return verdict.authenticated();
@@ -82,7 +82,7 @@ final class AdaptedLoginHandler implements LoginHandler {
 
     @Override
     public Scram credential(String user) {
-        return ask(handler -> {
+        return callHandler(handler -> {
             var asked = new ScramCredentialCallback();
             handler.handle(new Callback[] {new NameCallback("username", user), asked});
             return asked.scramCredential();
@@ -92,7 +92,7 @@ final class AdaptedLoginHandler implements LoginHandler {
     @Override
     public Accepted validate(String token, Map<String, String> extensions) {
         if (token.isEmpty()) throw new Malformed("the token is empty");
-        return ask(handler -> validate(handler, token, extensions))
+        return callHandler(handler -> validate(handler, token, extensions))
                 .orElseThrow(() -> new Malformed("the listener's plug-in has refused the token"));
     }
 
@@ -117,7 +117,7 @@ final class AdaptedLoginHandler implements LoginHandler {
 
     /// Calls an idle handler. Its exception messages may quote credentials, so neither the client nor the audit log
     /// gets them.
-    private <A> Optional<A> ask(Question<A> question) {
+    private <A> Optional<A> callHandler(Question<A> question) {
         AuthenticateCallbackHandler handler = borrow();
         try {
             return plugin.call("handle", () -> {

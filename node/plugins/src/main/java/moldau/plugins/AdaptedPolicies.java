@@ -30,13 +30,14 @@ record AdaptedPolicies(Configured<CreateTopicPolicy> ofTopics, Configured<AlterC
     @Override
     public CompletableFuture<Problem> judge(Vetting.Change change) {
         return switch (change) {
-            case Vetting.OfTopic it -> ask(ofTopics.plugin(), () -> ofTopics.instance().validate(topic(it)));
-            case Vetting.OfConfigs it -> ask(ofConfigs.plugin(), () -> ofConfigs.instance().validate(configs(it)));
+            case Vetting.OfTopic it -> callPolicy(ofTopics.plugin(), () -> ofTopics.instance().validate(topic(it)));
+            case Vetting.OfConfigs it ->
+                    callPolicy(ofConfigs.plugin(), () -> ofConfigs.instance().validate(configs(it)));
             default -> throw new AssertionError("no policy judges " + change);
         };
     }
 
-    private static CompletableFuture<Problem> ask(Plugin<?> plugin, Runnable validation) {
+    private static CompletableFuture<Problem> callPolicy(Plugin<?> plugin, Runnable validation) {
         return plugin.later("validate", () -> {
             try {
                 validation.run();

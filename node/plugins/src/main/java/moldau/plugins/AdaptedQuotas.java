@@ -34,10 +34,10 @@ final class AdaptedQuotas implements QuotaRules {
     /// The cached limits. Invalidation replaces the inner map, so that a lookup in progress cannot store a stale limit
     /// in the new one.
     private final Map<QuotaKind, Map<Map<String, String>, Optional<Grant>>> limits = new ConcurrentHashMap<>();
-    private final AtomicReference<ClusterImage> untold = new AtomicReference<>();
+    private final AtomicReference<ClusterImage> pendingImage = new AtomicReference<>();
     private volatile String clusterId;
     /// The last metadata image that was passed to the plug-in. Used only on the plug-in's thread.
-    private ClusterImage told = ClusterImage.EMPTY;
+    private ClusterImage appliedImage = ClusterImage.EMPTY;
 
     private record Part(String name, ConfigEntityType entityType)
             implements ClientQuotaEntity.ConfigEntity {}
@@ -83,14 +83,14 @@ final class AdaptedQuotas implements QuotaRules {
     }
 
     void image(ClusterImage image) {
-        if (untold.getAndSet(image) == null) plugin.soon(() -> tell(untold.getAndSet(null)));
+        if (pendingImage.getAndSet(image) == null) plugin.soon(() -> applyImage(pendingImage.getAndSet(null)));
     }
 
-    private void tell(ClusterImage now) {
-        ClusterImage before = told;
-        told = now;
+    private void applyImage(ClusterImage now) {
+        ClusterImage before = appliedImage;
+        appliedImage = now;
         if (now.quotas() != before.quotas()) {
-            for (QuotaKind kind : QuotaKind.values()) tell(kind, before.quotas(), now.quotas());
+            for (QuotaKind kind : QuotaKind.values()) applyQuotaChanges(kind, before.quotas(), now.quotas());
             limits.clear();
         }
         if (now.topics() == before.topics() && now.brokers() == before.brokers()) return;
@@ -98,7 +98,7 @@ final class AdaptedQuotas implements QuotaRules {
         if (plugin.now("updateClusterMetadata", () -> callback.updateClusterMetadata(cluster), false)) limits.clear();
     }
 
-    private void tell(
+    private void applyQuotaChanges(
             QuotaKind kind, Sorted<QuotaEntity, Sorted<String, Double>> before,
             Sorted<QuotaEntity, Sorted<String, Double>> now) {
         ClientQuotaType type = ClientQuotaType.valueOf(kind.name());

@@ -53,8 +53,8 @@ final class Plugin<T> {
     private final LongAdder calls = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private final LongAdder nanos = new LongAdder();
-    private final AtomicLong failureToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
-    private final AtomicLong slownessToldNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final AtomicLong failureLoggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
+    private final AtomicLong slownessLoggedNanos = new AtomicLong(System.nanoTime() - QUIET_NANOS);
     private final ThreadPoolExecutor own;
     private final List<ExecutorService> pools = new CopyOnWriteArrayList<>();
 
@@ -194,7 +194,7 @@ final class Plugin<T> {
     /// Logs and counts what went wrong in the plug-in.
     void failed(String what, Throwable thrown) {
         failures.increment();
-        if (isDue(failureToldNanos)) LOG.error("{} failed in {} (failures so far: {})", this, what, failures.sum(),
+        if (isDue(failureLoggedNanos)) LOG.error("{} failed in {} (failures so far: {})", this, what, failures.sum(),
                 thrown);
     }
 
@@ -202,7 +202,7 @@ final class Plugin<T> {
         long took = System.nanoTime() - call.sinceNanos;
         calls.increment();
         nanos.add(took);
-        if (took > SLOW_NANOS && (call.isTold.get() || isDue(slownessToldNanos))) {
+        if (took > SLOW_NANOS && (call.isTold.get() || isDue(slownessLoggedNanos))) {
             LOG.warn("{} blocked the thread {} for {} ms in {}", this, thread.getName(), took / MILLISECOND, call.what);
         }
     }

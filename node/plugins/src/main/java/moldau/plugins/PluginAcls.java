@@ -51,7 +51,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
         Function<Problem, Response> refusal =
                 why -> DescribeAclsResponse.DEFAULT.withErrorCode(why.code()).withErrorMessage(why.message());
         if (filter.isUnknown()) return CompletableFuture.completedFuture(refusal.apply(UNCLEAR));
-        return ask("acls", () -> {
+        return callAuthorizer("acls", () -> {
             var byPattern = new LinkedHashMap<ResourcePattern, List<DescribeAclsResponse.Acl>>();
             for (AclBinding each : authorizer.acls(filter)) {
                 AccessControlEntry rule = each.entry();
@@ -69,7 +69,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
         List<AclBinding> wanted = request.creations().stream().map(PluginAcls::binding).toList();
         Function<Problem, CreateAclsResponse.Creation> row =
                 why -> new CreateAclsResponse.Creation(why.code(), why.message());
-        return ask("createAcls", () -> {
+        return callAuthorizer("createAcls", () -> {
             var results = authorizer.createAcls(context.call(), wanted.stream().filter(Objects::nonNull).toList());
             return rows(wanted, results, result -> row.apply(problem(result.exception())), row)
                     .thenApply(CreateAclsResponse.DEFAULT::withResults);
@@ -81,7 +81,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
                 .map(each -> each.isUnknown() ? null : each).toList();
         Function<Problem, DeleteAclsResponse.Filter> row =
                 why -> new DeleteAclsResponse.Filter(why.code(), why.message(), List.of());
-        return ask("deleteAcls", () -> {
+        return callAuthorizer("deleteAcls", () -> {
             var results = authorizer.deleteAcls(context.call(), wanted.stream().filter(Objects::nonNull).toList());
             return rows(wanted, results, result -> row.apply(problem(result.exception())).withMatchingAcls(
                     result.aclBindingDeleteResults().stream().map(PluginAcls::deleted).toList()), row)
@@ -91,7 +91,7 @@ record PluginAcls(Plugin<Authorizer> plugin, Authorizer authorizer, Callable<Aut
 
     /// Calls the authorizer. An `ApiException` becomes the response's error code; any other exception counts as a
     /// failure of the plug-in.
-    private CompletableFuture<Response> ask(
+    private CompletableFuture<Response> callAuthorizer(
             String what, Callable<CompletableFuture<Response>> code, Function<Problem, Response> refusal) {
         Response failed = refusal.apply(FAILED);
         return plugin.later(what, () -> {

@@ -5,8 +5,8 @@ package moldau.replication;
 /// It tracks the worst recent delay and not an average, because pauses are rare and the timeout must outlast all of
 /// them.
 public final class AdaptiveTimeout {
-    public static final long PATIENCE_MS_MIN = 1_000;
-    public static final long PATIENCE_MS_MAX = 4_000;
+    public static final long TIMEOUT_MS_MIN = 1_000;
+    public static final long TIMEOUT_MS_MAX = 4_000;
     /// A process that has just started, or taken up a new duty, loads and compiles code. Its delays say nothing yet.
     public static final long WARM_UP_MS = 8_000;
 
@@ -18,7 +18,7 @@ public final class AdaptiveTimeout {
 
     /// Records a response time. One far beyond the current timeout was a failure, and is ignored.
     public void saw(long delayMs, long nowMs) {
-        if (delayMs * MARGIN <= PATIENCE_MS_MIN) return;
+        if (delayMs * MARGIN <= TIMEOUT_MS_MIN) return;
         long patienceMs = patienceMs(nowMs);
         if (delayMs >= MARGIN * patienceMs || delayMs <= worstMs(nowMs)) return;
         worstMs = Math.min(delayMs, patienceMs);
@@ -26,7 +26,7 @@ public final class AdaptiveTimeout {
     }
 
     public long patienceMs(long nowMs) {
-        return Math.clamp(MARGIN * worstMs(nowMs), PATIENCE_MS_MIN, PATIENCE_MS_MAX);
+        return Math.clamp(MARGIN * worstMs(nowMs), TIMEOUT_MS_MIN, TIMEOUT_MS_MAX);
     }
 
     private long worstMs(long nowMs) {

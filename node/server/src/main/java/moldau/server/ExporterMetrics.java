@@ -48,7 +48,9 @@ final class ExporterMetrics {
             if (isInCharge) to.value(PARTITIONS, topic.partitionCount(), "topic", topic.name());
             for (int i = 0; i < topic.partitionCount(); i++) {
                 PartitionImage each = topic.partition(i);
-                if (each.hasLeader() ? each.leader() == nodeId : isInCharge) tell(each, tags(topic.name(), i), to);
+                if (each.hasLeader() ? each.leader() == nodeId : isInCharge) {
+                    reportPartition(each, tags(topic.name(), i), to);
+                }
             }
         }
         if (!isInCharge) return;
@@ -61,7 +63,7 @@ final class ExporterMetrics {
         }
     }
 
-    private static void tell(PartitionImage partition, String[] tags, Readings to) {
+    private static void reportPartition(PartitionImage partition, String[] tags, Readings to) {
         to.value(LEADER, partition.leader(), tags);
         to.value(PREFERRED, partition.leader() == partition.preferredLeader(), tags);
         to.value(REPLICAS, partition.replicas().size(), tags);

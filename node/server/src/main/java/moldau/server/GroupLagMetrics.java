@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// slow, the lag is left out of that scrape, and the other metrics are still reported.
 final class GroupLagMetrics {
     private static final Logger LOG = LoggerFactory.getLogger(GroupLagMetrics.class);
-    private static final long PATIENCE_MS = 4_000;
+    private static final long QUERY_TIMEOUT_MS = 4_000;
     private static final long FRESH_NANOS = 2_000_000_000L;
     private static final Executor THREADS = task -> Thread.ofVirtual().name("group lag").start(task);
 
@@ -42,8 +42,8 @@ final class GroupLagMetrics {
             "Seconds until retention may delete the oldest record that the group has not consumed");
 
     private final Supplier<GroupLag.Lags> lag;
-    private CompletableFuture<GroupLag.Lags> asked;
-    private long askedNanos;
+    private CompletableFuture<GroupLag.Lags> latestQuery;
+    private long queryStartNanos;
     private final AtomicBoolean hasLoggedRefusal = new AtomicBoolean();
     /// Whether the last query timed out. Scrapes then do not wait, and use a result only if it is ready.
     private volatile boolean isLate;
@@ -65,19 +65,20 @@ final class GroupLagMetrics {
     }
 
     /// Starts a query, unless one is running or has started recently, whose result is then shared.
-    private synchronized CompletableFuture<GroupLag.Lags> ask() {
-        boolean isOver = asked != null && asked.isDone() && System.nanoTime() - askedNanos > FRESH_NANOS;
-        if (asked == null || isOver) {
-            askedNanos = System.nanoTime();
-            asked = CompletableFuture.supplyAsync(lag, THREADS);
+    private synchronized CompletableFuture<GroupLag.Lags> sharedQuery() {
+        boolean isOver =
+                latestQuery != null && latestQuery.isDone() && System.nanoTime() - queryStartNanos > FRESH_NANOS;
+        if (latestQuery == null || isOver) {
+            queryStartNanos = System.nanoTime();
+            latestQuery = CompletableFuture.supplyAsync(lag, THREADS);
         }
-        return asked;
+        return latestQuery;
     }
 
     private GroupLag.Lags lags() throws InterruptedException, ExecutionException, TimeoutException {
-        CompletableFuture<GroupLag.Lags> answer = ask();
+        CompletableFuture<GroupLag.Lags> answer = sharedQuery();
         try {
-            GroupLag.Lags lags = answer.get(isLate ? 0 : PATIENCE_MS, TimeUnit.MILLISECONDS);
+            GroupLag.Lags lags = answer.get(isLate ? 0 : QUERY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
             isLate = false;
             return lags;
         } catch (TimeoutException late) {

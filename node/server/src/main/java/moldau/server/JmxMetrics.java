@@ -63,7 +63,7 @@ final class JmxMetrics implements AutoCloseable {
             server = servers.getFirst();
             startNanos = System.nanoTime();
         }
-        look();
+        refreshBeans();
     }
 
     @Override
@@ -82,10 +82,10 @@ final class JmxMetrics implements AutoCloseable {
 
     /// Reads all metrics anew, unless that was just done.
     synchronized void refresh() {
-        if (server != null && System.nanoTime() - seenNanos > FRESH_NANOS) look();
+        if (server != null && System.nanoTime() - seenNanos > FRESH_NANOS) refreshBeans();
     }
 
-    private synchronized void look() {
+    private synchronized void refreshBeans() {
         Readings readings = source.get();
         seenNanos = System.nanoTime();
         var now = new HashMap<ObjectName, List<MetricBean.Part>>();

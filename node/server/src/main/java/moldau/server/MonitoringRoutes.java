@@ -51,18 +51,18 @@ final class MonitoringRoutes {
 
     /// Adds the monitoring routes to the console's listener, where web pages of other sites cannot call them.
     Routes answerOn(Routes routes) {
-        return routes.get("/metrics", this::metrics).get("/health", said(vitals::ailments, "well"))
-                .get("/live", said(probes::stalledLoops, "alive"))
-                .get("/ready", said(this::unready, "ready"))
+        return routes.get("/metrics", this::metrics).get("/health", probeHandler(vitals::ailments, "well"))
+                .get("/live", probeHandler(probes::stalledLoops, "alive"))
+                .get("/ready", probeHandler(this::unready, "ready"))
                 .get("/may-stop", call -> stop.answer(call, true));
     }
 
     /// For a console that other machines reach. These routes require no authentication, so they do not show the
     /// reasons for a failure, which can name directories.
     Routes answerStatusOnly(Routes routes) {
-        return routes.get("/health", said(() -> hidden(vitals.ailments(), "unhealthy"), "well"))
-                .get("/live", said(probes::stalledLoops, "alive"))
-                .get("/ready", said(() -> hidden(unready(), "not ready"), "ready"))
+        return routes.get("/health", probeHandler(() -> hidden(vitals.ailments(), "unhealthy"), "well"))
+                .get("/live", probeHandler(probes::stalledLoops, "alive"))
+                .get("/ready", probeHandler(() -> hidden(unready(), "not ready"), "ready"))
                 .get("/may-stop", call -> stop.answer(call, false));
     }
 
@@ -74,9 +74,9 @@ final class MonitoringRoutes {
     /// Returns the routes of the metrics listener, which answer any caller under any host name.
     Routes answerAll() {
         return new Routes().open("GET", "/metrics", this::metrics)
-                .open("GET", "/health", said(vitals::ailments, "well"))
-                .open("GET", "/live", said(probes::stalledLoops, "alive"))
-                .open("GET", "/ready", said(this::unready, "ready"))
+                .open("GET", "/health", probeHandler(vitals::ailments, "well"))
+                .open("GET", "/live", probeHandler(probes::stalledLoops, "alive"))
+                .open("GET", "/ready", probeHandler(this::unready, "ready"))
                 .open("GET", "/may-stop", call -> stop.answer(call, true))
                 .open("GET", "/cluster-id", call -> call.text(200, clusterId + "\n"));
     }
@@ -90,13 +90,13 @@ final class MonitoringRoutes {
     Readings readings() {
         Readings readings = vitals.readings();
         process.tell(readings);
-        MemoryFigures.tellServices(readings, services.usedBytes());
+        MemoryFigures.reportServices(readings, services.usedBytes());
         return readings;
     }
 
     private void metrics(Call call) throws IOException {
         Readings readings = readings();
-        process.tellMachine(readings);
+        process.reportJvm(readings);
         watch.tell(readings);
         if (groups != null) {
             ExporterMetrics.tell(vitals.glance(), nodeId, readings);
@@ -110,7 +110,7 @@ final class MonitoringRoutes {
         List<String> answer();
     }
 
-    private static Answerer said(Question question, String fine) {
+    private static Answerer probeHandler(Question question, String fine) {
         return call -> {
             List<String> found = question.answer();
             call.with("Cache-Control", "no-store");

@@ -105,7 +105,7 @@ final class ProcessMetrics {
     }
 
     /// Reports the JVM's metrics for Prometheus. Over JMX, the JVM exposes them itself.
-    void tellMachine(Readings to) {
+    void reportJvm(Readings to) {
         var memory = ManagementFactory.getMemoryMXBean();
         memory(to, "heap", memory.getHeapMemoryUsage());
         memory(to, "nonheap", memory.getNonHeapMemoryUsage());

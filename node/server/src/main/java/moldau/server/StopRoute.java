@@ -25,7 +25,7 @@ final class StopRoute {
 
     private final Node node;
     /// Callers share a request to the controller, so that they cannot pile requests up while there is no controller.
-    private CompletableFuture<DescribeQuorumResponse> asked = CompletableFuture.completedFuture(null);
+    private CompletableFuture<DescribeQuorumResponse> latestRequest = CompletableFuture.completedFuture(null);
 
     private record Verdict(List<String> obstacles, List<String> warnings) {
         static Verdict unknown(String why) {
@@ -74,16 +74,16 @@ final class StopRoute {
 
     /// @return null if no controller that has committed something in its own epoch responds in time
     private DescribeQuorumResponse.Partition quorum() {
-        DescribeQuorumResponse response = ask().copy()
+        DescribeQuorumResponse response = sharedQuorumRequest().copy()
                 .completeOnTimeout(null, CONTROLLER_MS_MAX, TimeUnit.MILLISECONDS).join();
         if (response == null || response.errorCode() != Errors.NONE) return null;
         DescribeQuorumResponse.Partition quorum = response.topics().getFirst().partitions().getFirst();
         return quorum.errorCode() == Errors.NONE && quorum.highWatermark() >= 0 ? quorum : null;
     }
 
-    private synchronized CompletableFuture<DescribeQuorumResponse> ask() {
-        if (asked.isDone()) asked = node.probes().describeQuorum();
-        return asked;
+    private synchronized CompletableFuture<DescribeQuorumResponse> sharedQuorumRequest() {
+        if (latestRequest.isDone()) latestRequest = node.probes().describeQuorum();
+        return latestRequest;
     }
 
     private boolean awaitApplied(long end) throws InterruptedException {

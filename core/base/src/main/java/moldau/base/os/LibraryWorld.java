@@ -89,7 +89,7 @@ public final class LibraryWorld extends OsWorld {
             do {
                 try {
                     ((OsLoop) loop).closeAll();
-                    for (Runnable each : listeners) tell(each);
+                    for (Runnable each : listeners) notifyListener(each);
                     return;
                 } catch (OutOfMemoryError _) {
                     LockSupport.parkNanos(MEMORY_PAUSE_NANOS);
@@ -98,7 +98,7 @@ public final class LibraryWorld extends OsWorld {
         }
 
         /// One listener that fails must not keep the others from releasing their threads.
-        private void tell(Runnable listener) {
+        private void notifyListener(Runnable listener) {
             try {
                 listener.run();
             } catch (OutOfMemoryError full) {

@@ -39,7 +39,7 @@ final class TlsConnection implements Connection, Connection.Events {
     /// The handshake timeout, which keeps connections with unfinished handshakes from piling up.
     private static final long HANDSHAKE_NANOS_MAX = 30_000_000_000L;
     /// How long to wait for the peer to close the connection after this side has sent its closing alert.
-    private static final long FAREWELL_NANOS_MAX = 2_000_000_000L;
+    private static final long CLOSE_TIMEOUT_NANOS = 2_000_000_000L;
     /// How long a peer that has sent `close_notify` may take to read the remaining records. No other timeout applies by
     /// then.
     private static final long LINGER_NANOS_MAX = 15_000_000_000L;
@@ -53,7 +53,7 @@ final class TlsConnection implements Connection, Connection.Events {
     private final Above above;
     private final Unsealed unsealed = new Unsealed();
     private final TurnEndTask sealing = new TurnEndTask(this::sealNow);
-    private final TurnEndTask resumption = new TurnEndTask(this::goOn);
+    private final TurnEndTask resumption = new TurnEndTask(this::continueReading);
     private State state = State.CONNECTING;
     private Input input = Input.UNCHECKED;
     private EngineUse engineUse = EngineUse.IDLE;
@@ -68,9 +68,9 @@ final class TlsConnection implements Connection, Connection.Events {
     private Pool opened;
     private Sealed leaving;
     private String certifiedName = "";
-    private String trouble = "";
+    private String failureReason = "";
     private boolean paused;
-    private boolean owesSent;
+    private boolean isSentCallbackPending;
     /// Whether the connection is outgoing or comes from a node. There are few such connections, so their buffers are
     /// not charged to the response memory.
     private boolean isPreferred;
@@ -181,7 +181,7 @@ final class TlsConnection implements Connection, Connection.Events {
     }
 
     private void tooSlow() {
-        trouble = "no TLS handshake within " + HANDSHAKE_NANOS_MAX / 1_000_000_000L + " s";
+        failureReason = "no TLS handshake within " + HANDSHAKE_NANOS_MAX / 1_000_000_000L + " s";
         end(Reason.TIMED_OUT, true);
     }
 
@@ -213,7 +213,7 @@ final class TlsConnection implements Connection, Connection.Events {
             while (goesOn && !isClosed()) {
                 goesOn = switch (engine.getHandshakeStatus()) {
                     case NEED_TASK -> work();
-                    case NEED_WRAP -> say() > 0;
+                    case NEED_WRAP -> sendEngineMessage() > 0;
                     case NEED_UNWRAP, NEED_UNWRAP_AGAIN -> open();
                     case NOT_HANDSHAKING, FINISHED -> state == State.HANDSHAKING ? begin() : open();
                 };
@@ -238,7 +238,7 @@ final class TlsConnection implements Connection, Connection.Events {
     private boolean endsAfter(Throwable bug) {
         if (!containsBug(bug)) return false;
         if (isClosed()) return true;
-        trouble = "an internal error";
+        failureReason = "an internal error";
         end(Reason.RESET, false);
         return true;
     }
@@ -254,7 +254,7 @@ final class TlsConnection implements Connection, Connection.Events {
             transition(EngineUse.DELEGATED, EngineUse.IDLE);
             if (isClosed()) return;
             if (failure != null) fail(Reasons.of(failure));
-            else goOn();
+            else continueReading();
         });
         return false;
     }
@@ -403,7 +403,7 @@ final class TlsConnection implements Connection, Connection.Events {
     private void queue(Object item) {
         if (isClosingOrClosed()) return;
         unsealed.add(item);
-        owesSent = true;
+        isSentCallbackPending = true;
         sealAtTurnEnd();
     }
 
@@ -471,7 +471,7 @@ final class TlsConnection implements Connection, Connection.Events {
     /// Sends the engine's own handshake message or alert.
     ///
     /// @return its size in bytes
-    private int say() throws SSLException {
+    private int sendEngineMessage() throws SSLException {
         int size = leaving.add(NOTHING, isPreferred);
         leaving.send();
         return size;
@@ -483,8 +483,8 @@ final class TlsConnection implements Connection, Connection.Events {
         if (isClosed() || state == State.HANDSHAKING) return;
         if (!unsealed.isEmpty()) {
             sealAtTurnEnd();
-        } else if (owesSent) {
-            owesSent = false;
+        } else if (isSentCallbackPending) {
+            isSentCallbackPending = false;
             user.onSent(this);
         }
     }
@@ -506,7 +506,7 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public String trouble() {
-        return trouble;
+        return failureReason;
     }
 
     @Override
@@ -535,7 +535,7 @@ final class TlsConnection implements Connection, Connection.Events {
     }
 
     /// Resumes reading. Buffered bytes are delivered first, so that the end of the TCP connection cannot overtake them.
-    private void goOn() {
+    private void continueReading() {
         if (isClosed() || paused) return;
         if (input == Input.ENDED) {
             endOnceTaken();
@@ -568,7 +568,7 @@ final class TlsConnection implements Connection, Connection.Events {
 
     private void fail(String why) {
         if (isClosed()) return;
-        trouble = why;
+        failureReason = why;
         end(Reason.UNSAFE, true);
     }
 
@@ -578,7 +578,7 @@ final class TlsConnection implements Connection, Connection.Events {
         enter(State.CLOSED);
         if (timer != null) timer.cancel();
         unsealed.clear();
-        if (inWords && engine != null) sayGoodbye();
+        if (inWords && engine != null) sendClosingAlert();
         if (reason == Reason.ENDED) {
             below.closeAfterSending();
             timer = loop.at(network.clock().nowNanos() + LINGER_NANOS_MAX, below::close);
@@ -586,7 +586,7 @@ final class TlsConnection implements Connection, Connection.Events {
             // Closing a socket with unread bytes, such as a late session ticket, resets the connection, and the peer
             // would lose what it has not read yet.
             below.pauseReading(false);
-            timer = loop.at(network.clock().nowNanos() + FAREWELL_NANOS_MAX, below::close);
+            timer = loop.at(network.clock().nowNanos() + CLOSE_TIMEOUT_NANOS, below::close);
         } else {
             below.close();
         }
@@ -594,11 +594,11 @@ final class TlsConnection implements Connection, Connection.Events {
         loop.atTurnEnd(() -> closed(said));
     }
 
-    private void sayGoodbye() {
+    private void sendClosingAlert() {
         engine.closeOutbound();
         try {
             while (engineUse != EngineUse.DELEGATED && engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
-                if (say() == 0) return;
+                if (sendEngineMessage() == 0) return;
             }
         } catch (SSLException e) {
             // The engine cannot produce an alert, so the connection closes without one.
@@ -625,7 +625,9 @@ final class TlsConnection implements Connection, Connection.Events {
         if (isClosed()) return;
         enter(State.CLOSED);
         unsealed.clear();
-        if (user == null && trouble.isEmpty()) trouble = "the connection was closed during the TLS handshake";
+        if (user == null && failureReason.isEmpty()) {
+            failureReason = "the connection was closed during the TLS handshake";
+        }
         closed(reason);
     }
 

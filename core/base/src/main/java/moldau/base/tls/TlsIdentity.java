@@ -26,7 +26,7 @@ import moldau.base.settings.Settings;
 /// a new instance.
 public final class TlsIdentity implements TlsEngines {
     private final SSLContext context;
-    private final ClientCertificate asked;
+    private final ClientCertificate clientAuth;
     private final String[] protocols;
     /// The enabled cipher suites; empty for the JDK's defaults.
     private final String[] suites;
@@ -39,10 +39,10 @@ public final class TlsIdentity implements TlsEngines {
     /// Whether clients must present a certificate, as in `ssl.client.auth`.
     public enum ClientCertificate { NONE, REQUESTED, REQUIRED }
 
-    private TlsIdentity(Settings settings, SSLContext context, ClientCertificate asked, Stores.Keys keys)
+    private TlsIdentity(Settings settings, SSLContext context, ClientCertificate clientAuth, Stores.Keys keys)
             throws GeneralSecurityException {
         this.context = context;
-        this.asked = asked;
+        this.clientAuth = clientAuth;
         this.keys = keys;
         this.ends = keys == null ? null : ends(keys.store());
         this.protocols = settings.get(SecuritySettings.SSL_ENABLED_PROTOCOLS).toArray(String[]::new);
@@ -76,7 +76,7 @@ public final class TlsIdentity implements TlsEngines {
     ///
     /// @throws IllegalArgumentException as [#read], and if the new keys would make every handshake fail
     public TlsIdentity renewed(Settings settings, Function<String, byte[]> files, Instant now) {
-        TlsIdentity next = read(settings, files, asked);
+        TlsIdentity next = read(settings, files, clientAuth);
         if (!hasCertificate()) return next;
         if (!next.hasCertificate()) throw new IllegalArgumentException("the keystore has no private key");
         if (next.ends.isBefore(now) && !ends.isBefore(now)) {
@@ -151,8 +151,8 @@ public final class TlsIdentity implements TlsEngines {
         SSLEngine engine = configured(context.createSSLEngine(peer.host(), peer.port()), "");
         engine.setUseClientMode(false);
         // These two setters override each other, so at most one is called.
-        if (asked == ClientCertificate.REQUIRED) engine.setNeedClientAuth(true);
-        if (asked == ClientCertificate.REQUESTED) engine.setWantClientAuth(true);
+        if (clientAuth == ClientCertificate.REQUIRED) engine.setNeedClientAuth(true);
+        if (clientAuth == ClientCertificate.REQUESTED) engine.setWantClientAuth(true);
         return engine;
     }
 

@@ -21,7 +21,7 @@ public record MirrorProgress(
     public static final String SKIP = "skip:";
 
     /// If the source's last response is older than this, the lag is reported as unknown.
-    private static final long HEARD_MS_MAX = 10_000;
+    private static final long RESPONSE_AGE_MS_MAX = 10_000;
     private static final int FIELDS = 12;
 
     public enum State {
@@ -43,7 +43,7 @@ public record MirrorProgress(
 
     /// Returns how many offsets the source is ahead; -1 if that is not known.
     public long lag() {
-        return heardMs < 0 || heardMs > HEARD_MS_MAX ? -1 : Math.max(0, sourceEnd - end);
+        return heardMs < 0 || heardMs > RESPONSE_AGE_MS_MAX ? -1 : Math.max(0, sourceEnd - end);
     }
 
     public String name() {

@@ -27,7 +27,7 @@ interface Exchange {
     /// PLAIN (RFC 4616): `NUL user NUL password`.
     final class Plain implements Exchange {
         private final Credentials credentials;
-        private boolean said;
+        private boolean hasSentInitialResponse;
 
         Plain(Credentials credentials) {
             this.credentials = credentials;
@@ -35,8 +35,8 @@ interface Exchange {
 
         @Override
         public byte[] answer(byte[] challenge) {
-            if (said) return null;
-            said = true;
+            if (hasSentInitialResponse) return null;
+            hasSentInitialResponse = true;
             return ScramText.utf8("\0" + credentials.user() + "\0" + credentials.password().reveal());
         }
     }
@@ -46,7 +46,7 @@ interface Exchange {
         private static final byte[] NOD = {1};
 
         private final Bearer.Supplier tokens;
-        private boolean said;
+        private boolean hasSentInitialResponse;
 
         ByToken(Bearer.Supplier tokens) {
             this.tokens = tokens;
@@ -54,8 +54,8 @@ interface Exchange {
 
         @Override
         public byte[] answer(byte[] challenge) {
-            if (said) return challenge.length == 0 ? null : NOD;
-            said = true;
+            if (hasSentInitialResponse) return challenge.length == 0 ? null : NOD;
+            hasSentInitialResponse = true;
             return tokens.firstMessage();
         }
     }

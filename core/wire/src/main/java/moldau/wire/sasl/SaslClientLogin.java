@@ -67,7 +67,7 @@ final class SaslClientLogin implements Connection.Events {
             @Override
             public void borrowEnds() {}
         });
-        ask(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(mechanism));
+        sendRequest(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(mechanism));
     }
 
     private void again() {
@@ -77,7 +77,7 @@ final class SaslClientLogin implements Connection.Events {
         onOpen(connection);
     }
 
-    private void ask(Api api, int version, Request request) {
+    private void sendRequest(Api api, int version, Request request) {
         var out = new WireWriter().begin();
         correspondence.ask(out, api, version, request);
         connection.send(ByteBuffer.wrap(out.toBytes()));
@@ -85,14 +85,14 @@ final class SaslClientLogin implements Connection.Events {
 
     private void answered(Response response) {
         switch (response) {
-            case SaslHandshakeResponse chosen when chosen.errorCode() == Errors.NONE -> say(new byte[0]);
+            case SaslHandshakeResponse chosen when chosen.errorCode() == Errors.NONE -> respondToChallenge(new byte[0]);
             case SaslHandshakeResponse refused -> denied(refused.errorCode() == Errors.UNSUPPORTED_SASL_MECHANISM
                     ? "it does not support the SASL mechanism " + mechanism + "; it supports "
                             + String.join(", ", refused.mechanisms())
                     : "it does not use SASL authentication, but security.protocol requires it");
             case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> {
                 if (next.sessionLifetimeMs() > 0) events.onSessionLimit(next.sessionLifetimeMs(), this::again);
-                say(next.authBytes());
+                respondToChallenge(next.authBytes());
             }
             case SaslAuthenticateResponse refused -> denied(refused.errorMessage() == null
                     ? Errors.message(refused.errorCode()) : refused.errorMessage());
@@ -102,13 +102,13 @@ final class SaslClientLogin implements Connection.Events {
 
     /// Computes the next SASL message on a worker thread, because password hashing is slow by design. Logins that
     /// contact a KDC run one at a time, so that an unresponsive KDC cannot occupy every worker.
-    private void say(byte[] challenge) {
+    private void respondToChallenge(byte[] challenge) {
         byte[][] answer = new byte[1][];
         work.run(lane, () -> answer[0] = exchange.answer(challenge), connection.loop(), failure -> {
             if (over) return;
             if (failure != null) denied(failure.getMessage());
             else if (answer[0] == null) letIn();
-            else ask(Api.SASL_AUTHENTICATE, AUTHENTICATE_VERSION, new SaslAuthenticateRequest(answer[0]));
+            else sendRequest(Api.SASL_AUTHENTICATE, AUTHENTICATE_VERSION, new SaslAuthenticateRequest(answer[0]));
         });
     }
 

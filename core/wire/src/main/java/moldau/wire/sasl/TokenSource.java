@@ -115,7 +115,7 @@ public final class TokenSource implements BackgroundRenewal.Source {
     }
 
     private void renew() {
-        Map<String, Object> answer = JsonValue.object(ask());
+        Map<String, Object> answer = JsonValue.object(requestToken());
         if (!(answer.getOrDefault("access_token", answer.get("id_token")) instanceof String issued)) {
             throw new Malformed(request + " issued no token");
         }
@@ -130,7 +130,7 @@ public final class TokenSource implements BackgroundRenewal.Source {
         staleAtMs = expiresAtMs - Math.max(SPARE_MS, lifetimeMs - (long) (lifetimeMs * usedShare));
     }
 
-    private String ask() {
+    private String requestToken() {
         // No connection waits for retries while there is a token that it can use.
         if (isValid()) return provider.read(request, ProviderHttp.Retry.NEVER);
         if (failure != null && nowMs() - failedAtMs < FAILURE_KEPT_MS) throw failure;

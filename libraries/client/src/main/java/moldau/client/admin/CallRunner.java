@@ -60,7 +60,7 @@ final class CallRunner {
     }
 
     <A> KafkaFuture<A> later(AbstractOptions<?> options, Supplier<A> question) {
-        return KafkaFuture.of(asked(options, question, new CallThreads(1)));
+        return KafkaFuture.of(startCall(options, question, new CallThreads(1)));
     }
 
     /// Runs a call that returns no value.
@@ -79,7 +79,9 @@ final class CallRunner {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         if (keys.isEmpty()) return futures;
         var all = new CompletableFuture<A>();
-        for (K key : keys) futures.put(key, KafkaFuture.of(said(all.thenApply(it -> answer.apply(it, key)))));
+        for (K key : keys) {
+            futures.put(key, KafkaFuture.of(withTranslatedErrors(all.thenApply(it -> answer.apply(it, key)))));
+        }
         start(options, question, all, new CallThreads(1));
         return futures;
     }
@@ -89,7 +91,7 @@ final class CallRunner {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         var threads = new CallThreads(threadsMax);
         for (K key : keys) {
-            futures.computeIfAbsent(key, _ -> KafkaFuture.of(asked(options, () -> question.apply(key), threads)));
+            futures.computeIfAbsent(key, _ -> KafkaFuture.of(startCall(options, () -> question.apply(key), threads)));
         }
         return futures;
     }
@@ -99,7 +101,7 @@ final class CallRunner {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         var threads = new CallThreads(threadsMax);
         wishes.forEach((key, wish) ->
-                futures.put(key, KafkaFuture.of(asked(options, () -> question.apply(key, wish), threads))));
+                futures.put(key, KafkaFuture.of(startCall(options, () -> question.apply(key, wish), threads))));
         return futures;
     }
 
@@ -110,7 +112,7 @@ final class CallRunner {
     <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
             Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
         if (wishes.isEmpty()) return new LinkedHashMap<>();
-        CompletableFuture<Map<K, P>> first = asked(options, () -> request.apply(wishes), new CallThreads(1));
+        CompletableFuture<Map<K, P>> first = startCall(options, () -> request.apply(wishes), new CallThreads(1));
         Set<K> read = Collections.synchronizedSet(new HashSet<>());
         return one(options, wishes, (key, wish) -> {
             P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
@@ -119,9 +121,9 @@ final class CallRunner {
         });
     }
 
-    private <A> CompletableFuture<A> asked(AbstractOptions<?> options, Supplier<A> question, CallThreads threads) {
+    private <A> CompletableFuture<A> startCall(AbstractOptions<?> options, Supplier<A> question, CallThreads threads) {
         var answer = new CompletableFuture<A>();
-        CompletableFuture<A> said = said(answer);
+        CompletableFuture<A> said = withTranslatedErrors(answer);
         start(options, question, answer, threads);
         return said;
     }
@@ -237,7 +239,7 @@ final class CallRunner {
         }
     }
 
-    private static <A> CompletableFuture<A> said(CompletableFuture<A> answer) {
+    private static <A> CompletableFuture<A> withTranslatedErrors(CompletableFuture<A> answer) {
         return answer.exceptionallyCompose(why -> CompletableFuture.failedFuture(translated(why)));
     }
 

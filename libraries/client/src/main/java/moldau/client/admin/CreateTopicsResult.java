@@ -18,22 +18,22 @@ public class CreateTopicsResult {
     /// The id, size and settings of a new topic. If the broker did not return them, each method throws the reason.
     public static final class TopicMetadataAndConfig {
         private final Made made;
-        private final ApiException untold;
+        private final ApiException metadataError;
 
         private record Made(Uuid topicId, int numPartitions, int replicationFactor, Config config) {}
 
         public TopicMetadataAndConfig(Uuid topicId, int numPartitions, int replicationFactor, Config config) {
             made = new Made(topicId, numPartitions, replicationFactor, config);
-            untold = null;
+            metadataError = null;
         }
 
         public TopicMetadataAndConfig(ApiException exception) {
             made = null;
-            untold = exception;
+            metadataError = exception;
         }
 
         private Made made() {
-            if (untold != null) throw untold;
+            if (metadataError != null) throw metadataError;
             return made;
         }
 
@@ -56,17 +56,17 @@ public class CreateTopicsResult {
         @Override
         public final boolean equals(Object other) {
             return other instanceof TopicMetadataAndConfig that && Objects.equals(made, that.made)
-                    && untold == that.untold;
+                    && metadataError == that.metadataError;
         }
 
         @Override
         public final int hashCode() {
-            return Objects.hash(made, untold);
+            return Objects.hash(made, metadataError);
         }
 
         @Override
         public final String toString() {
-            return String.valueOf(untold == null ? made : untold);
+            return String.valueOf(metadataError == null ? made : metadataError);
         }
     }
 

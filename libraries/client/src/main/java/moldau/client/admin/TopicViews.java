@@ -21,7 +21,7 @@ import moldau.wire.message.MetadataResponse;
 
 /// Looks up topics, and converts brokers' responses to the admin API's classes.
 final class TopicViews {
-    private static final int NOBODY_ASKED = Integer.MIN_VALUE;
+    private static final int OPERATIONS_OMITTED = Integer.MIN_VALUE;
 
     private TopicViews() {}
 
@@ -65,7 +65,7 @@ final class TopicViews {
 
     /// Decodes the bit field of authorized operations, or returns null if they were not requested.
     static Set<AclOperation> operations(int bits) {
-        if (bits == NOBODY_ASKED) return null;
+        if (bits == OPERATIONS_OMITTED) return null;
         var all = EnumSet.noneOf(AclOperation.class);
         for (AclOperation each : AclOperation.values()) {
             boolean isOne = each.code() > AclOperation.ALL.code();

@@ -79,7 +79,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
     }
 
     /// Passes the cluster id to the listeners. This runs on the event loop, so their exceptions are only logged.
-    void tellCluster(String clusterId) {
+    void notifyClusterListeners(String clusterId) {
         for (ClusterResourceListener each : listeners) {
             PluginCalls.tell(each, "onUpdate", () -> each.onUpdate(new ClusterResource(clusterId)));
         }

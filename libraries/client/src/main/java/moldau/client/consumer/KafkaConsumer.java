@@ -105,7 +105,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         LinkMetrics.register(plugins.registry.group("consumer-metrics"), engine.admin().links());
         this.telemetry = new TelemetryPush(engine.admin().links(), engine.leaders()::endpoints, plugins.registry,
                 given.get(ConnectionSettings.ENABLE_METRICS_PUSH));
-        engine.leaders().onCluster(plugins::tellCluster);
+        engine.leaders().onCluster(plugins::notifyClusterListeners);
         engine.onCommitted(plugins.interceptors::committed);
         engine.beforeEachWait(patience::check);
     }
@@ -359,7 +359,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             try {
                 return lookups.committed(groupId, partitions, timeout);
             } finally {
-                metrics.askedCommitted(System.nanoTime() - begunNanos);
+                metrics.recordCommittedLookup(System.nanoTime() - begunNanos);
             }
         });
     }

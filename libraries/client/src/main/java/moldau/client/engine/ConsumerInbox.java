@@ -13,7 +13,7 @@ import moldau.client.net.ClientFailure;
 public final class ConsumerInbox {
     private final ConcurrentLinkedQueue<Runnable> answers = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<Runnable> forPoll = new ConcurrentLinkedQueue<>();
-    private final Semaphore news = new Semaphore(0);
+    private final Semaphore wakeups = new Semaphore(0);
     private final ClientFailure failure;
 
     /// @param failure is thrown by every call that runs or waits, once it has happened
@@ -36,7 +36,7 @@ public final class ConsumerInbox {
 
     /// Ends the wait that is going on, or else the next one.
     public void nudge() {
-        if (news.availablePermits() == 0) news.release();
+        if (wakeups.availablePermits() == 0) wakeups.release();
     }
 
     public void runAnswers() {
@@ -59,7 +59,7 @@ public final class ConsumerInbox {
     public void await(long ms) {
         failure.check();
         try {
-            if (news.tryAcquire(ms, TimeUnit.MILLISECONDS)) news.drainPermits();
+            if (wakeups.tryAcquire(ms, TimeUnit.MILLISECONDS)) wakeups.drainPermits();
         } catch (InterruptedException e) {
             throw Unreachable.interrupted();
         }

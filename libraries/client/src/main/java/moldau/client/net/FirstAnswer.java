@@ -19,14 +19,14 @@ final class FirstAnswer {
     private static final Set<Api> READS = EnumSet.of(Api.API_VERSIONS, Api.METADATA, Api.FIND_COORDINATOR,
             Api.DESCRIBE_CLUSTER, Api.DESCRIBE_CONFIGS, Api.DESCRIBE_TOPIC_PARTITIONS);
     /// The factor by which [#hurried] shortens the wait before the next broker is tried.
-    private static final int HURRY = 4;
+    private static final int HURRIED_WAIT_DIVISOR = 4;
 
     private final Links links;
     private final Request request;
     private final List<Endpoint> candidates;
     private final Style style;
     private final CompletableFuture<Answer> result;
-    private int asked;
+    private int sentCount;
     private int failed;
     private long waitNanos;
     private Throwable lastFailure;
@@ -68,20 +68,20 @@ final class FirstAnswer {
 
     private CompletableFuture<Answer> start() {
         if (candidates.isEmpty()) result.completeExceptionally(new Unreachable("no bootstrap server given"));
-        else ask(0);
+        else sendTo(0);
         return result;
     }
 
     /// Asks a candidate, unless it has been asked.
-    private void ask(int index) {
+    private void sendTo(int index) {
         synchronized (this) {
-            if (result.isDone() || index != asked || index == candidates.size()) return;
-            asked++;
+            if (result.isDone() || index != sentCount || index == candidates.size()) return;
+            sentCount++;
         }
         Endpoint at = candidates.get(index);
         CompletableFuture<Response> answer = links.ask(at, request);
         if (!answer.isDone() && index + 1 < candidates.size() && isHarmless(request)) {
-            links.inOrder(() -> askWhenOverdue(index + 1, answer));
+            links.inOrder(() -> sendWhenOverdue(index + 1, answer));
         }
         answer.whenComplete((response, why) -> {
             if (why == null) result.complete(new Answer(at, response, hasOvertaken(index)));
@@ -89,12 +89,13 @@ final class FirstAnswer {
         });
     }
 
-    private void askWhenOverdue(int next, CompletableFuture<Response> awaited) {
-        long patienceNanos = links.patienceNanos(candidates.get(next - 1)) / (style == Style.HURRIED ? HURRY : 1);
+    private void sendWhenOverdue(int next, CompletableFuture<Response> awaited) {
+        long patienceNanos =
+                links.patienceNanos(candidates.get(next - 1)) / (style == Style.HURRIED ? HURRIED_WAIT_DIVISOR : 1);
         long atNanos = Saturating.plus(links.nowNanos(), Math.max(patienceNanos, waitNanos));
         var timer = links.loop().at(atNanos, () -> {
             waitNanos = Saturating.times(Math.max(patienceNanos, waitNanos), 2);
-            ask(next);
+            sendTo(next);
         });
         awaited.whenComplete((_, _) -> {
             if (links.loop().isCurrent()) timer.cancel();
@@ -114,6 +115,6 @@ final class FirstAnswer {
             outcome = isRefused ? why : failed == candidates.size() ? lastFailure : null;
         }
         if (outcome != null) result.completeExceptionally(outcome);
-        else ask(index + 1);
+        else sendTo(index + 1);
     }
 }

@@ -47,7 +47,7 @@ final class OverdueWatch {
         if (atNanos >= timerNanos) return;
         if (timer != null) timer.cancel();
         timerNanos = atNanos;
-        timer = links.loop().at(atNanos, this::look);
+        timer = links.loop().at(atNanos, this::checkOverdue);
     }
 
     /// Returns when to check next whether the connection's broker has lost its roles. A closed connection is checked
@@ -70,19 +70,20 @@ final class OverdueWatch {
         return links.searchesEagerly() && link.brokenNanos() != WatchedLink.NEVER;
     }
 
-    private void look() {
+    private void checkOverdue() {
         timer = null;
         timerNanos = WatchedLink.NEVER;
         long nowNanos = links.nowNanos();
         List<WatchedLink> watched = all.stream().filter(each -> !each.movable().isEmpty()).toList();
         if (watched.stream().anyMatch(each -> roundNanos(each, nowNanos) <= nowNanos)) {
             lastRoundNanos = nowNanos;
-            ask(watched.stream().filter(each -> isBroken(each) || each.overdueNanos() <= nowNanos).toList());
+            queryOtherBrokers(
+                    watched.stream().filter(each -> isBroken(each) || each.overdueNanos() <= nowNanos).toList());
         }
         watched.forEach(this::watch);
     }
 
-    private void ask(List<WatchedLink> overdue) {
+    private void queryOtherBrokers(List<WatchedLink> overdue) {
         Map<Request, List<Call>> byQuestion = new LinkedHashMap<>();
         for (WatchedLink link : overdue) {
             for (Call each : link.movable()) {
@@ -95,7 +96,7 @@ final class OverdueWatch {
             if (hasNoOther || !unansweredQuestions.add(question)) return;
             FirstAnswer.hurried(links, question, witnesses).whenComplete((first, failure) -> {
                 unansweredQuestions.remove(question);
-                if (failure == null) judge(calls, first.response());
+                if (failure == null) failMovedRequests(calls, first.response());
             });
         });
     }
@@ -111,7 +112,7 @@ final class OverdueWatch {
 
     /// Fails the requests whose leader or coordinator has moved. All are tested first, because failing one changes its
     /// caller's state.
-    private static void judge(List<Call> calls, Response response) {
+    private static void failMovedRequests(List<Call> calls, Response response) {
         calls.stream().filter(each -> each.role.hasMoved().test(response)).toList().forEach(Call::giveUp);
     }
 }

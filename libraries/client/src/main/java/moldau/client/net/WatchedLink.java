@@ -69,7 +69,7 @@ final class WatchedLink {
     /// latency.
     long expectedNanos() {
         Call oldest = unanswered.getFirst();
-        return Saturating.plus(Math.max(oldest.askedNanos, freeNanos), oldest.heldNanos);
+        return Saturating.plus(Math.max(oldest.requestedNanos, freeNanos), oldest.heldNanos);
     }
 
     /// When the next response is overdue; [#NEVER] if none is awaited. Callable from any thread.
@@ -100,7 +100,7 @@ final class WatchedLink {
     /// A request that waits for its response or failure.
     final class Call implements Link.Reply {
         final BrokerRole role;
-        private final long askedNanos;
+        private final long requestedNanos;
         private final long heldNanos;
         private final boolean bringsRecords;
         private final Link.Reply reply;
@@ -109,7 +109,7 @@ final class WatchedLink {
 
         private Call(Request request, BrokerRole role, Link.Reply reply) {
             this.role = role;
-            this.askedNanos = clock.nowNanos();
+            this.requestedNanos = clock.nowNanos();
             this.heldNanos = Saturating.nanos(heldMs(request));
             this.bringsRecords = request instanceof FetchRequest || request instanceof ShareFetchRequest;
             this.reply = reply;

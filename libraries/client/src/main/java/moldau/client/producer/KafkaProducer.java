@@ -125,7 +125,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
             for (var each : registry.metrics().reporters()) {
                 if (each instanceof ClusterResourceListener listener) listeners.add(listener);
             }
-            engine.leaders().onCluster(this::tellCluster);
+            engine.leaders().onCluster(this::notifyClusterListeners);
             String thread = NETWORK_THREAD_PREFIX + " | " + clientId;
             engine.links().loop().insist(() -> Thread.currentThread().setName(thread));
             metrics.watch(engine, settings.get(ProducerSettings.BUFFER_MEMORY));
@@ -155,7 +155,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return registry.monitor(plugin, setting);
     }
 
-    private void tellCluster(String clusterId) {
+    private void notifyClusterListeners(String clusterId) {
         for (ClusterResourceListener each : listeners) {
             PluginCalls.tell(each, "onUpdate", () -> each.onUpdate(new ClusterResource(clusterId)));
         }

@@ -61,7 +61,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         this.partition = partition;
         this.offset = offset;
         this.timestampMs = timestampMs;
-        tell(WRITTEN);
+        runCallbacksAndComplete(WRITTEN);
     }
 
     @Override
@@ -72,7 +72,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     /// Fails the send with an exception of Kafka's API.
     void failed(RuntimeException why) {
         note(why);
-        tell(FAILED);
+        runCallbacksAndComplete(FAILED);
     }
 
     /// Notifies only the interceptors of an exception that `send` throws. The callback is not called.
@@ -89,7 +89,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     /// Runs the interceptors and the callback before it completes the future, because a program may exit once it has
     /// the result.
-    private void tell(int outcome) {
+    private void runCallbacksAndComplete(int outcome) {
         RecordMetadata metadata = interceptors == null && callback == null ? null : metadata();
         try {
             if (interceptors != null) interceptors.told(metadata, why, headers);

@@ -52,8 +52,9 @@ public final class PluginDecisions implements Judge {
     public void obtain(Responder responder, Task next) {
         Set<Question> questions = missing;
         assert !questions.isEmpty() : "nothing to ask about " + request.api();
-        plugin.offLoop(request, () -> questions.forEach(this::ask)).thenAccept(isDone -> request.loop().insist(
-                isDone ? next : () -> responder.close("the authorizer plug-in did not answer in time")));
+        plugin.offLoop(request, () -> questions.forEach(this::callAuthorizer))
+                .thenAccept(isDone -> request.loop().insist(
+                        isDone ? next : () -> responder.close("the authorizer plug-in did not answer in time")));
     }
 
     @Override
@@ -70,13 +71,13 @@ public final class PluginDecisions implements Judge {
         Boolean decision = known.get(question);
         if (decision != null) return decision;
         // This blocks, but only for a topic that SessionTopics could not foresee, such as one created during a fetch.
-        if (!isAttempting) return ask(question);
+        if (!isAttempting) return callAuthorizer(question);
         // The result of this attempt is discarded. A yes lets the code go on and show what else it needs.
         missing.add(question);
         return true;
     }
 
-    private boolean ask(Question it) {
+    private boolean callAuthorizer(Question it) {
         boolean decision = it.name == null ? blocking.allowsAny(it.operation, it.type)
                 : blocking.allows(it.operation, it.type, it.name, it.isNamed);
         known.put(it, decision);

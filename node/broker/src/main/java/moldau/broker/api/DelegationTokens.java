@@ -52,18 +52,18 @@ final class DelegationTokens {
     private void forward(Request request, Responder responder, Responder.Body refusal) {
         boolean outlivesBearer = isSingleSignOn && request.api() == Api.CREATE_DELEGATION_TOKEN
                 && request.principal().claimed() != null;
-        if (mayAsk(request.principal()) && !outlivesBearer) forwarded.handle(request, responder);
+        if (allowsTokenRequests(request.principal()) && !outlivesBearer) forwarded.handle(request, responder);
         else responder.send(refusal);
     }
 
-    private static boolean mayAsk(Principal who) {
+    private static boolean allowsTokenRequests(Principal who) {
         return !who.isSame(Principal.ANONYMOUS) && !who.byToken();
     }
 
     private void describe(Request request, Responder responder) {
         var body = Bodies.read(request, DescribeDelegationTokenRequest::read);
         Principal who = request.principal();
-        responder.send((mayAsk(who)
+        responder.send((allowsTokenRequests(who)
                 ? new Tokens(images.apply(request.loop()), rules, 0).describe(body, who.toString())
                 : DescribeDelegationTokenResponse.DEFAULT
                         .withErrorCode(Errors.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED))::write);

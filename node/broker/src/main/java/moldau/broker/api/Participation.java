@@ -149,7 +149,7 @@ public final class Participation {
         var asked = new Verification(partition, writer, now, now + patience.wholeMsMax() * 1_000_000L);
         asked.verdicts.add(verdict);
         pending.add(asked);
-        asked.run(() -> ask(asked));
+        asked.run(() -> sendVerification(asked));
     }
 
     /// Notes a producer's transaction marker, so that writes of that transaction which still wait here are rejected.
@@ -163,10 +163,10 @@ public final class Participation {
         }
     }
 
-    private void ask(Verification asked) {
+    private void sendVerification(Verification asked) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.TRANSACTIONS);
         if (topic == null) {
-            heard(asked, Errors.COORDINATOR_NOT_AVAILABLE);
+            handleResult(asked, Errors.COORDINATOR_NOT_AVAILABLE);
             return;
         }
         Writer writer = asked.writer;
@@ -180,12 +180,12 @@ public final class Participation {
         if (brokers.isSelf(leader)) {
             Shard there = shards.of(topic.id(), index);
             there.run(asked.task(() -> locals.get(there.loop().index()).transactions().addPartitions(index, question,
-                    true, Routing.backTo(asked, answer -> heard(asked, error(answer)),
-                            why -> heard(asked, TransactionErrors.code(why))))),
-                    () -> heard(asked, TransactionErrors.code(Refusal.TIMED_OUT)));
+                    true, Routing.backTo(asked, answer -> handleResult(asked, error(answer)),
+                            why -> handleResult(asked, TransactionErrors.code(why))))),
+                    () -> handleResult(asked, TransactionErrors.code(Refusal.TIMED_OUT)));
         } else {
             brokers.ask(leader, AddPartitionsToTxnRequest.DEFAULT.withTransactions(List.of(question)),
-                    asked.callback(answer -> heard(asked, error(answer))));
+                    asked.callback(answer -> handleResult(asked, error(answer))));
         }
     }
 
@@ -199,10 +199,10 @@ public final class Participation {
         return answer.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode();
     }
 
-    private void heard(Verification asked, short error) {
+    private void handleResult(Verification asked, short error) {
         long now = shard.clock().nowNanos();
         if (error == Errors.CONCURRENT_TRANSACTIONS && now + asked.pauseNanos < asked.deadlineNanos) {
-            shard.loop().at(now + asked.pauseNanos, asked.task(() -> ask(asked)));
+            shard.loop().at(now + asked.pauseNanos, asked.task(() -> sendVerification(asked)));
             asked.pauseNanos = Math.min(2 * asked.pauseNanos, patience.pauseMsMax() * 1_000_000L);
             return;
         }

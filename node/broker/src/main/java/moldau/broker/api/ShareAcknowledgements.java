@@ -24,7 +24,7 @@ record ShareAcknowledgements(SharePartitionKey key, List<Acknowledgement> said, 
         var said = new ArrayList<Acknowledgement>();
         long from = 0;
         for (Range range : ranges) {
-            String complaint = complaint(range, from, version >= RENEW_SINCE && renews);
+            String complaint = validationError(range, from, version >= RENEW_SINCE && renews);
             if (complaint != null) {
                 return new ShareAcknowledgements(key, List.of(), new Objection(Errors.INVALID_REQUEST, complaint));
             }
@@ -39,7 +39,7 @@ record ShareAcknowledgements(SharePartitionKey key, List<Acknowledgement> said, 
         return new ShareAcknowledgements(key, said, null);
     }
 
-    private static String complaint(Range range, long from, boolean mayRenew) {
+    private static String validationError(Range range, long from, boolean mayRenew) {
         if (range.first < from || range.last < range.first || range.last == Long.MAX_VALUE) {
             return "Acknowledged offsets must be in ascending order, but " + range.first + " to " + range.last
                     + " are not.";

@@ -127,7 +127,7 @@ final class ShareGroupApis {
 
     private void run(Request request, String group, List<StateQuestion> questions, Consumer<Outcome> done) {
         var gather = new Gather<StateAnswer>(request, answers -> routing.<Leave>ask(request, group,
-                (coordinator, _, _) -> coordinator.shareOffsets().errandsDone(group, questions, answers),
+                (coordinator, _, _) -> coordinator.shareOffsets().stateRequestsDone(group, questions, answers),
                 leave -> done.accept(new Outcome(leave, questions, answers)),
                 why -> done.accept(Outcome.refused(GroupErrors.code(why), null))));
         for (StateQuestion each : questions) {

@@ -51,7 +51,7 @@ final class StreamsGroupApis {
             responder.send(GroupErrors.streamsGroupHeartbeat(Errors.UNSUPPORTED_VERSION, null)::write);
             return;
         }
-        String complaint = body.topology() == null ? "" : complaint(GroupTopology.of(body.topology()));
+        String complaint = body.topology() == null ? "" : validationError(GroupTopology.of(body.topology()));
         if (!complaint.isEmpty()) {
             responder.send(GroupErrors.streamsGroupHeartbeat(Errors.STREAMS_INVALID_TOPOLOGY, complaint)::write);
             return;
@@ -63,7 +63,7 @@ final class StreamsGroupApis {
     }
 
     /// Validates the topology's topic names, and returns the error message or an empty string.
-    private static String complaint(GroupTopology topology) {
+    private static String validationError(GroupTopology topology) {
         for (String each : topology.allTopics()) {
             if (CoordinatorTopics.has(each)) {
                 return "Topic " + each + " is internal to the cluster and cannot be used in a topology.";

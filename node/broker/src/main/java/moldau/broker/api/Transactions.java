@@ -47,7 +47,7 @@ final class Transactions {
     /// Asks the coordinator of a transactional id; the answer comes on the request's loop.
     ///
     /// @param refused gets an error code instead
-    private <A> void ask(
+    private <A> void callCoordinator(
             Request request, String id, TransactionCoordinators.Question<A> question, Consumer<A> answer,
             Consumer<Short> refused) {
         routing.to(request, id, (shard, partition) -> coordinators[shard.loop().index()].ask(partition,
@@ -164,7 +164,7 @@ final class Transactions {
                 DescribeTransactionsResponse.DEFAULT.withTransactionStates(List.copyOf(all))::write));
         for (String id : body.transactionalIds()) {
             var slot = gather.slot();
-            this.<DescribeTransactionsResponse.Transaction>ask(request, id,
+            this.<DescribeTransactionsResponse.Transaction>callCoordinator(request, id,
                     (coordinator, _) -> coordinator.describe(id), slot::put,
                     code -> slot.put(DescribeTransactionsResponse.Transaction.DEFAULT
                             .withTransactionalId(id).withErrorCode(code)));

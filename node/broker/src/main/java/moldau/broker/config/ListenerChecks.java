@@ -18,11 +18,11 @@ final class ListenerChecks {
         if (!(NodeSettings.read(before) instanceof NodeSettings.Read.Good(NodeSettings now))) return "";
         return switch (NodeSettings.read(after)) {
             case NodeSettings.Read.Bad(List<String> complaints) -> complaints.getFirst();
-            case NodeSettings.Read.Good(NodeSettings wanted) -> complaint(now, wanted, free);
+            case NodeSettings.Read.Good(NodeSettings wanted) -> validationError(now, wanted, free);
         };
     }
 
-    private static String complaint(NodeSettings before, NodeSettings after, Set<String> free) {
+    private static String validationError(NodeSettings before, NodeSettings after, Set<String> free) {
         for (Listener old : before.listeners()) {
             for (Listener each : after.listeners()) {
                 if (!each.name().equals(old.name())) continue;

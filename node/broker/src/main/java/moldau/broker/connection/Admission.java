@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final long SECOND = 1_000_000_000L;
-    private static final long LOOK_AGAIN_NANOS = SECOND / 20;
+    private static final long RECHECK_NANOS = SECOND / 20;
 
     private static final Metric ACCEPTED = Metric.attribute(
             "kafka.server", "socket-server-metrics", "connection-accept-rate", "Connections accepted per second");
@@ -39,7 +39,7 @@ public final class Admission {
     private final Pace all;
     private int max = Integer.MAX_VALUE;
     private int closing;
-    private long toldNanos;
+    private long lastWarningNanos;
 
     /// The connection count and the rate limiter of one listener, or of the whole node.
     private static final class Pace {
@@ -56,7 +56,7 @@ public final class Admission {
 
         /// Returns how long the next connection must wait. The rate limit allows a burst of one second's connections.
         long waitNanos(int max, long nowNanos) {
-            if (open >= max) return LOOK_AGAIN_NANOS;
+            if (open >= max) return RECHECK_NANOS;
             return aheadNanos(nowNanos);
         }
 
@@ -101,7 +101,7 @@ public final class Admission {
     public synchronized long waitNanos(String listener) {
         ConnectionLimits now = limits.get();
         max = Math.min(now.max(), affordable);
-        if (all.open >= affordable && isTimeToTell()) {
+        if (all.open >= affordable && isWarningDue()) {
             LOG.warn("New connections wait: {} are open, which is all that this process's open files or heap allow."
                     + " Raise `ulimit -n` or LimitNOFILE, or the heap", all.open);
         }
@@ -117,7 +117,7 @@ public final class Admission {
         int mostOfTheirs = ofAddresses.apply(now.ofHosts()).getOrDefault(peer.host(), now.perAddress());
         int theirs = byAddress.getOrDefault(peer.host(), 0);
         if (theirs >= mostOfTheirs) {
-            tell(peer, mostOfTheirs);
+            warnOfRejection(peer, mostOfTheirs);
             return false;
         }
         byAddress.put(peer.host(), theirs + 1);
@@ -143,16 +143,16 @@ public final class Admission {
     }
 
     /// Logs a rejected address, but rarely, because a client that leaks connections reconnects immediately.
-    private void tell(Endpoint peer, int most) {
-        if (!isTimeToTell()) return;
+    private void warnOfRejection(Endpoint peer, int most) {
+        if (!isWarningDue()) return;
         LOG.warn("Closing new connections from {}: it already has {}, the limit of max.connections.per.ip",
                 peer.host(), most);
     }
 
-    private boolean isTimeToTell() {
+    private boolean isWarningDue() {
         long now = clock.nowNanos();
-        if (toldNanos != 0 && now - toldNanos < 10 * SECOND) return false;
-        toldNanos = now;
+        if (lastWarningNanos != 0 && now - lastWarningNanos < 10 * SECOND) return false;
+        lastWarningNanos = now;
         return true;
     }
 

@@ -11,7 +11,7 @@ import moldau.base.World;
 public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
     private final World world;
     private final Loop loop;
-    private Map<String, Integer> asked = Map.of();
+    private Map<String, Integer> requestedLimits = Map.of();
     private Map<String, Integer> known = Map.of();
 
     public HostLimits(World world, Loop loop) {
@@ -21,8 +21,8 @@ public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
 
     @Override
     public Map<String, Integer> apply(Map<String, Integer> wanted) {
-        if (wanted != asked && !wanted.equals(asked)) {
-            asked = wanted;
+        if (wanted != requestedLimits && !wanted.equals(requestedLimits)) {
+            requestedLimits = wanted;
             known = wanted;
             lookUp(wanted);
         }
@@ -36,7 +36,7 @@ public final class HostLimits implements UnaryOperator<Map<String, Integer>> {
             for (String address : world.network().addresses(host)) found.put(address, most);
         }), loop, failure -> {
             if (failure != null) throw failure;
-            if (wanted.equals(asked)) known = found;
+            if (wanted.equals(requestedLimits)) known = found;
         });
     }
 }

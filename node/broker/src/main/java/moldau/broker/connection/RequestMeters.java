@@ -54,10 +54,10 @@ public final class RequestMeters {
     public void tell(Readings to) {
         for (ApiMeters each : apis) {
             if (each == null) continue;
-            tell(to, each, each.name);
+            reportApi(to, each, each.name);
             // Kafka reports each fetch twice: as FetchConsumer or FetchFollower, and as Fetch.
             boolean isFetch = each == apis[Api.FETCH.key()] || each == apis[BY_FOLLOWER];
-            if (isFetch) tell(to, each, Api.FETCH.apiName());
+            if (isFetch) reportApi(to, each, Api.FETCH.apiName());
             String plain = isFetch ? Api.FETCH.apiName() : each.name;
             for (int i = 0; i < each.errors.length; i++) {
                 if (each.errors[i] == 0) continue;
@@ -66,7 +66,7 @@ public final class RequestMeters {
         }
     }
 
-    private static void tell(Readings to, ApiMeters of, String name) {
+    private static void reportApi(Readings to, ApiMeters of, String name) {
         for (int i = 0; i < of.byVersion.length; i++) {
             if (of.byVersion[i] == 0) continue;
             to.count(COUNT, of.byVersion[i], "request", name, "version", Integer.toString(of.firstVersion + i));

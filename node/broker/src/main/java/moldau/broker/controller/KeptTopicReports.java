@@ -73,7 +73,7 @@ public final class KeptTopicReports implements Component {
     @Override
     public void applied(ClusterDelta delta) {
         if (delta.configs().contains(KeptTopics.RESOURCE)) count(KeptTopics.all(delta.after()));
-        if (!isBusy) lookLater();
+        if (!isBusy) scheduleSurvey();
     }
 
     private void count(List<KeptTopic> kept) {
@@ -101,16 +101,16 @@ public final class KeptTopicReports implements Component {
         return purgesForSpace ? logs.sizeBytes(dir) : 0;
     }
 
-    private void lookLater() {
+    private void scheduleSurvey() {
         isBusy = keptCount > 0 && !isStopped;
-        if (isBusy) shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::look);
+        if (isBusy) shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::surveyLogs);
     }
 
-    private void look() {
+    private void surveyLogs() {
         ClusterImage image = shard.image();
         long epoch = brokerEpoch.getAsLong();
         if (isStopped || image.broker(nodeId) == null || image.broker(nodeId).epoch() != epoch) {
-            lookLater();
+            scheduleSurvey();
             return;
         }
         int percent = freePercent.getAsInt();
@@ -122,7 +122,7 @@ public final class KeptTopicReports implements Component {
             } else if (failure != null) {
                 shard.containment().report(Containment.Part.JOB, "survey of deleted topics", failure);
             }
-            if (reports.isEmpty()) lookLater();
+            if (reports.isEmpty()) scheduleSurvey();
             else send(image, epoch, List.copyOf(reports.subList(0, Math.min(reports.size(), REPORTS_MAX))));
         });
     }
@@ -148,7 +148,7 @@ public final class KeptTopicReports implements Component {
             settled.add(topic);
         } else if (!hasRestarted) {
             if (own.stream().allMatch(i -> logs.isFlushed(topic.id(), i))) to.add(about(topic).withIsFlushed(true));
-        } else if (logs.hasJudgedFoundLogs()) {
+        } else if (logs.hasFinishedStraySearch()) {
             boolean isLost = own.stream().anyMatch(i -> logs.isLost(
                     topic.id(), new TopicPartition(topic.name(), i), known == KeptTopic.Replicas.FLUSHED));
             to.add(about(topic).withIsLost(isLost).withIsFound(!isLost));
@@ -169,7 +169,7 @@ public final class KeptTopicReports implements Component {
             if (response.errorCode() == Errors.NONE && response.knowsKeptTopics()) {
                 for (KeptReport each : reports) log(KeptTopics.get(image, each.topicId()), each);
             }
-            lookLater();
+            scheduleSurvey();
         });
     }
 

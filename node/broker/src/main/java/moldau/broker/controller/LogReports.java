@@ -39,7 +39,7 @@ public final class LogReports implements Component {
     private final ArrayDeque<Partition> unsent = new ArrayDeque<>();
     private Loop.Timer timer;
     private long dueMs;
-    private boolean isAsking;
+    private boolean isInFlight;
     private boolean isStopped;
 
     /// @param brokerEpoch -1 until this broker is registered
@@ -48,7 +48,7 @@ public final class LogReports implements Component {
         this.shard = shard;
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
-        this.job = new GuardedJob(shard, "reports for elections", () -> isAsking = false, this::beginRound);
+        this.job = new GuardedJob(shard, "reports for elections", () -> isInFlight = false, this::beginRound);
     }
 
     @Override
@@ -81,7 +81,7 @@ public final class LogReports implements Component {
     private void beginRound() {
         leaderless.removeIf(each -> each.isGone() || each.isLeader() || each.following() != null);
         if (unsent.isEmpty()) unsent.addAll(leaderless);
-        if (!isAsking) send();
+        if (!isInFlight) send();
     }
 
     private void send() {
@@ -92,15 +92,15 @@ public final class LogReports implements Component {
             Partition next = unsent.remove();
             if (epoch >= 0 && isWanted(next)) reports.add(report(next));
         }
-        isAsking = !reports.isEmpty();
-        if (!isAsking) {
+        isInFlight = !reports.isEmpty();
+        if (!isInFlight) {
             reportWithin(REPEAT_MS);
             return;
         }
         var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(nodeId).withBrokerEpoch(epoch)
                 .withLogReports(reports);
         controller.ask(request, 0, shard.loop(), answer -> job.run(() -> {
-            isAsking = false;
+            isInFlight = false;
             var response = (AssignReplicasToDirsResponse) answer;
             if (response.comparesLogs()) send();
             else reportWithin(response.errorCode() == Errors.NONE ? IGNORED_REPEAT_MS : REPEAT_MS);

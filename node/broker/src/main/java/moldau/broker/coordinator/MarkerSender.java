@@ -50,7 +50,7 @@ public final class MarkerSender {
     /// The transactions whose markers are being sent, by transactional id.
     private final Map<String, PendingMarkers> open = new LinkedHashMap<>();
     private final TreeMap<Integer, BrokerQueue> queues = new TreeMap<>();
-    private boolean looking;
+    private boolean isSendScheduled;
     /// Whether the next pass also retries the transactions whose markers were sent before.
     private boolean all;
     private Loop.Timer again;
@@ -129,13 +129,14 @@ public final class MarkerSender {
             if (asked != sent) return;
             sent = null;
             timeout.cancel();
-            if (answer != null) heard(asked, answer);
+            if (answer != null) handleResponse(asked, answer);
             asked.forEach((pending, partitions) -> pending.underWay.removeAll(partitions));
-            asked.keySet().forEach(MarkerSender.this::goOn);
+            asked.keySet().forEach(MarkerSender.this::completeOrRetry);
             flush();
         }
 
-        private void heard(Map<PendingMarkers, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
+        private void handleResponse(
+                Map<PendingMarkers, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
             for (var marker : answer.markers()) {
                 for (PendingMarkers each : asked.keySet()) {
                     if (each.transaction.value().producerId() != marker.producerId()) continue;
@@ -155,7 +156,7 @@ public final class MarkerSender {
         this.missed = missed;
         this.shard = shard;
         this.teller = teller;
-        this.job = new GuardedJob(shard, "sending of transaction markers", this::forget, this::look);
+        this.job = new GuardedJob(shard, "sending of transaction markers", this::forget, this::sendPending);
         this.requester = Requester.on(shard.loop(), job);
     }
 
@@ -190,26 +191,26 @@ public final class MarkerSender {
     /// log.
     void follow(Hosted<TransactionRecord, TransactionCoordinator> hosted) {
         followed.add(hosted);
-        hosted.afterCommit(this::lookSoon);
+        hosted.afterCommit(this::scheduleSend);
     }
 
     /// Retries pending markers after a metadata change, because leaders may have moved.
     void applied() {
         if (open.isEmpty()) return;
         all = true;
-        lookSoon();
+        scheduleSend();
     }
 
-    private void lookSoon() {
-        if (looking) return;
-        looking = true;
+    private void scheduleSend() {
+        if (isSendScheduled) return;
+        isSendScheduled = true;
         shard.loop().atTurnEnd(() -> {
-            looking = false;
-            job.run(this::look);
+            isSendScheduled = false;
+            job.run(this::sendPending);
         });
     }
 
-    private void look() {
+    private void sendPending() {
         if (job.isPaused()) return;
         followed.removeIf(Hosted::isEnded);
         open.values().removeIf(each -> each.of.isEnded());
@@ -237,7 +238,7 @@ public final class MarkerSender {
 
     private void send(PendingMarkers pending) {
         if (!missed.areStored(pending.transaction)) {
-            lookLater();
+            scheduleRetry();
             return;
         }
         for (TopicPartition each : List.copyOf(pending.missing)) {
@@ -251,23 +252,23 @@ public final class MarkerSender {
             } else if (partition.hasLeader()) {
                 queues.computeIfAbsent(partition.leader(), BrokerQueue::new).add(pending, each);
             } else {
-                lookLater();
+                scheduleRetry();
             }
         }
         if (pending.missing.isEmpty()) complete(pending);
     }
 
-    private void goOn(PendingMarkers pending) {
+    private void completeOrRetry(PendingMarkers pending) {
         if (pending.missing.isEmpty()) complete(pending);
-        else if (pending.underWay.isEmpty()) lookLater();
+        else if (pending.underWay.isEmpty()) scheduleRetry();
     }
 
-    private void lookLater() {
+    private void scheduleRetry() {
         if (again != null) return;
         again = shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> {
             again = null;
             all = true;
-            job.run(this::look);
+            job.run(this::sendPending);
         });
     }
 
@@ -283,7 +284,7 @@ public final class MarkerSender {
             @Override
             public void refused(Refusal why) {
                 pending.completing = false;
-                lookLater();
+                scheduleRetry();
             }
         }, machine -> _ -> {
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());

@@ -42,7 +42,7 @@ public final class MissedMarkers implements Component {
     private final LongSupplier brokerEpoch;
     private final Set<KeptReport> unsent = new LinkedHashSet<>();
     private Map<String, List<KeptTopic>> keptByName = Map.of();
-    private boolean isAsking;
+    private boolean isInFlight;
     /// Apache Kafka's controller stores no outcomes, and transactions must not wait for it.
     private boolean isControllerForeign;
 
@@ -91,18 +91,18 @@ public final class MissedMarkers implements Component {
 
     /// A bug may have struck before the request was sent. An outcome that is reported twice does no harm.
     void forgetRequest() {
-        isAsking = false;
+        isInFlight = false;
     }
 
     private void send() {
-        if (isAsking || unsent.isEmpty()) return;
-        isAsking = true;
+        if (isInFlight || unsent.isEmpty()) return;
+        isInFlight = true;
         var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(nodeId).withBrokerEpoch(brokerEpoch.getAsLong())
                 .withKeptReports(List.copyOf(unsent));
         unsent.clear();
         controller.ask(request, 0, shard.loop(), answer -> {
             var response = (AssignReplicasToDirsResponse) answer;
-            isAsking = false;
+            isInFlight = false;
             isControllerForeign = response.errorCode() == Errors.NONE && !response.knowsKeptTopics();
         });
     }

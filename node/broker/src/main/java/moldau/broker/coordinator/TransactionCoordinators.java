@@ -90,7 +90,7 @@ public final class TransactionCoordinators implements Component {
 
     /// Asks the coordinator of a partition; the reply comes on this shard's loop.
     public <A> void ask(int partition, Reply<A> reply, Question<A> question) {
-        ask(partition, reply, question, NO_ID);
+        callCoordinator(partition, reply, question, NO_ID);
     }
 
     /// As [#ask], for operations that may need a new producer id.
@@ -98,13 +98,14 @@ public final class TransactionCoordinators implements Component {
     /// @param needsId decides that from the coordinator's current state
     public <A> void ask(
             int partition, Reply<A> reply, Predicate<TransactionCoordinator> needsId, Question<A> question) {
-        withFreshId(partition, needsId, id -> ask(partition, reply, question, id));
+        withFreshId(partition, needsId, id -> callCoordinator(partition, reply, question, id));
     }
 
     /// Commits or aborts a transaction. A commit waits for the end of any [CommitPauses].
     public void end(int partition, EndTxnRequest request, int version, Reply<EndTxnResponse> reply) {
         withFreshId(partition, it -> it.needsNextProducerId(request.transactionalId()), id -> {
-            Runnable decide = () -> ask(partition, reply, (it, freshId) -> it.end(request, version, freshId), id);
+            Runnable decide =
+                    () -> callCoordinator(partition, reply, (it, freshId) -> it.end(request, version, freshId), id);
             if (request.committed()) pauses.admit(decide);
             else decide.run();
         });
@@ -136,7 +137,7 @@ public final class TransactionCoordinators implements Component {
         return AddPartitionsCheck.refusal(asked, shard.image());
     }
 
-    private <A> void ask(int partition, Reply<A> reply, Question<A> question, long freshId) {
+    private <A> void callCoordinator(int partition, Reply<A> reply, Question<A> question, long freshId) {
         coordinators.ask(partition, reply, machine -> _ -> {
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return question.ask(machine, freshId);

@@ -44,7 +44,7 @@ public final class BrokerWatch {
     private boolean isWatching;
     private List<Observation> reported = List.of();
     private long newestFailoverMs;
-    private Task onNews;
+    private Task onChange;
     private Loop.Timer timer;
     private long dueMs;
 
@@ -60,10 +60,10 @@ public final class BrokerWatch {
         this.parts = parts;
     }
 
-    /// @param onNews runs when the controller should hear of something at once
-    public void start(Task onNews) {
-        this.onNews = onNews;
-        parts.pins().onNews(() -> way.loop().insist(onNews));
+    /// @param onChange runs when the controller should hear of something at once
+    public void start(Task onChange) {
+        this.onChange = onChange;
+        parts.pins().setHeartbeatTrigger(() -> way.loop().insist(onChange));
         dueMs = way.clock().nowMs();
         pulse();
     }
@@ -81,7 +81,7 @@ public final class BrokerWatch {
     }
 
     /// How long a silence must last at present to be suspicious.
-    private long patienceMs() {
+    private long silenceTimeoutMs() {
         return delays.patienceMs(way.clock().nowMs());
     }
 
@@ -91,7 +91,7 @@ public final class BrokerWatch {
     public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {
         reported = observe();
         return parts.pins().addTo(heartbeat).withObservations(reported)
-                .withNextWithinMs(intervalMs + patienceMs())
+                .withNextWithinMs(intervalMs + silenceTimeoutMs())
                 .withNewestFailoverMs(newestFailoverMs);
     }
 
@@ -106,7 +106,7 @@ public final class BrokerWatch {
         long nowMs = way.clock().nowMs();
         if (isWatching) delays.saw(nowMs - dueMs, nowMs);
         followImage();
-        tellNews();
+        reportChanges();
         if (isWatching) own.pulse(nowMs);
         peers.forEach((id, each) -> each.pulse(brokers.get(id).fenced(), nowMs));
         int pauseMs = isWatching ? PULSE_MS : IDLE_PULSE_MS;
@@ -127,12 +127,12 @@ public final class BrokerWatch {
             var at = new Endpoint(it.host(), it.port());
             boolean isKnown = before.get(each.id()) instanceof WatchedPeer known && known.is(each.epoch(), at);
             peers.put(each.id(), isKnown ? before.remove(each.id())
-                    : new WatchedPeer(each.id(), each.epoch(), at, way, delays, this::tellNews));
+                    : new WatchedPeer(each.id(), each.epoch(), at, way, delays, this::reportChanges));
         }
         before.values().forEach(WatchedPeer::close);
     }
 
-    private void tellNews() {
+    private void reportChanges() {
         List<Observation> now = observe();
         parts.lease().deadPeers(now.stream().filter(each -> Symptom.of(each.symptom()) == Symptom.DEAD)
                 .map(Observation::brokerId).collect(Collectors.toSet()));
@@ -141,7 +141,7 @@ public final class BrokerWatch {
             isSame = now.get(i).brokerId() == reported.get(i).brokerId()
                     && now.get(i).symptom() == reported.get(i).symptom();
         }
-        if (!isSame) onNews.run();
+        if (!isSame) onChange.run();
     }
 
     private List<Observation> observe() {

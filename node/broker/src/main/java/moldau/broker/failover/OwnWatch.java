@@ -17,7 +17,7 @@ import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 /// another broker.
 public final class OwnWatch {
     /// A local stall must last this many times as long as a peer's silence, because no other node can confirm it.
-    private static final int PATIENCE_FACTOR = 2;
+    private static final int TIMEOUT_FACTOR = 2;
     /// Looking for a hanging flush visits every partition, so it is done at every other pulse.
     private static final int FLUSH_CHECK_MS = 400;
     /// For this long after an event loop was busy, slow writes are attributed to load, because reports of them lag
@@ -66,7 +66,7 @@ public final class OwnWatch {
         void pulse(long nowMs) {
             Stall stall = stall();
             boolean hasEnded = lastStall != null && (stall == null || stall.sinceMs != lastStall.sinceMs);
-            if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / PATIENCE_FACTOR, nowMs);
+            if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / TIMEOUT_FACTOR, nowMs);
             lastStall = stall;
             long beforeNanos = cpuNanos;
             cpuNanos = loop.cpuNanos();
@@ -152,7 +152,7 @@ public final class OwnWatch {
         long forMs = longest == null ? 0 : nowMs - Math.max(longest.sinceMs, awakeSinceMs);
         long patienceMs = delays.patienceMs(nowMs);
         boolean isWarm = longest != null && isWarm(longest);
-        if (forMs >= PATIENCE_FACTOR * (isWarm ? patienceMs : AdaptiveTimeout.PATIENCE_MS_MAX)) {
+        if (forMs >= TIMEOUT_FACTOR * (isWarm ? patienceMs : AdaptiveTimeout.TIMEOUT_MS_MAX)) {
             return new Observation(id, epoch, Symptom.STALLED.code(), forMs, longest.what + " for " + forMs + " ms");
         }
         boolean isBusy = nowMs - behindMs < BUSY_MS;

@@ -23,11 +23,11 @@ public final class PinRequests {
     private final List<Task> listeners = new ArrayList<>();
     private volatile Set<Wanted> wanted = Set.of();
     private Task sendHeartbeat = () -> {};
-    private boolean hasNews;
+    private boolean hasUnsentChanges;
     private long version;
 
     /// @param task has the next heartbeat sent at once, from any thread
-    synchronized void onNews(Task task) {
+    synchronized void setHeartbeatTrigger(Task task) {
         sendHeartbeat = task;
     }
 
@@ -51,7 +51,7 @@ public final class PinRequests {
     /// Lets the controller give the partition to another replica.
     public synchronized void release(Uuid topicId, int index) {
         released.add(new Released(topicId, index));
-        tell();
+        requestHeartbeat();
     }
 
     /// Withdraws a [#release].
@@ -65,16 +65,16 @@ public final class PinRequests {
 
     private void nextVersion() {
         version++;
-        tell();
+        requestHeartbeat();
     }
 
-    private void tell() {
-        if (!hasNews) sendHeartbeat.run();
-        hasNews = true;
+    private void requestHeartbeat() {
+        if (!hasUnsentChanges) sendHeartbeat.run();
+        hasUnsentChanges = true;
     }
 
     synchronized BrokerHeartbeatRequest addTo(BrokerHeartbeatRequest heartbeat) {
-        hasNews = false;
+        hasUnsentChanges = false;
         return heartbeat.withPinsVersion(version)
                 .withPinnedTopics(topics.keySet().stream().limit(LeaderPins.TOPICS_MAX + 1L).toList())
                 .withReleased(List.copyOf(released));

@@ -34,9 +34,9 @@ final class WatchedPeer implements Manner, Link.Reply {
     private final Task changed;
     private long firstAnswerMs = NEVER;
     private long unansweredSinceMs = NEVER;
-    private long askedMs;
+    private long lastProbeMs;
     private int failures;
-    private boolean isAsking;
+    private boolean isProbeInFlight;
     /// Limits immediate reconnects to one per probe interval, so that a peer that closes every connection cannot keep
     /// this node busy.
     private boolean hasReconnected;
@@ -62,7 +62,7 @@ final class WatchedPeer implements Manner, Link.Reply {
         hasReconnected = false;
         // A peer that throttles this node has said that it will be silent.
         if (link.isHeld()) forget(nowMs);
-        if (!isFenced || failures == 0 || nowMs - askedMs >= FENCED_PULSE_MS) ask();
+        if (!isFenced || failures == 0 || nowMs - lastProbeMs >= FENCED_PULSE_MS) sendProbe();
     }
 
     /// Restarts the measurement of the peer's silence, because the time so far was not the peer's fault.
@@ -70,11 +70,11 @@ final class WatchedPeer implements Manner, Link.Reply {
         if (unansweredSinceMs != NEVER && !isRefusing) unansweredSinceMs = nowMs;
     }
 
-    private void ask() {
-        if (isAsking || isClosed) return;
-        isAsking = true;
-        askedMs = way.clock().nowMs();
-        unansweredSinceMs = Math.min(unansweredSinceMs, askedMs);
+    private void sendProbe() {
+        if (isProbeInFlight || isClosed) return;
+        isProbeInFlight = true;
+        lastProbeMs = way.clock().nowMs();
+        unansweredSinceMs = Math.min(unansweredSinceMs, lastProbeMs);
         link.ask(Link.HELLO, this);
     }
 
@@ -84,7 +84,7 @@ final class WatchedPeer implements Manner, Link.Reply {
         long forMs = nowMs - unansweredSinceMs;
         long patienceMs = delays.patienceMs(nowMs);
         if (!isRefusing && forMs < patienceMs / 2) return null;
-        boolean isSilent = forMs >= (isWarm() ? patienceMs : AdaptiveTimeout.PATIENCE_MS_MAX);
+        boolean isSilent = forMs >= (isWarm() ? patienceMs : AdaptiveTimeout.TIMEOUT_MS_MAX);
         Symptom symptom = isRefusing ? Symptom.DEAD : isSilent ? Symptom.SILENT : Symptom.LATE;
         return new Observation(id, epoch, symptom.code(), forMs, "");
     }
@@ -101,21 +101,21 @@ final class WatchedPeer implements Manner, Link.Reply {
         firstAnswerMs = Math.min(firstAnswerMs, nowMs);
         unansweredSinceMs = NEVER;
         failures = 0;
-        isAsking = false;
+        isProbeInFlight = false;
         isRefusing = false;
         if (wasReported) changed.run();
     }
 
     @Override
     public void unanswered(Silence why) {
-        isAsking = false;
+        isProbeInFlight = false;
         if (isClosed) return;
         failures = Math.min(failures, QUICK_RETRIES) + 1;
         // A peer that rejects this node's certificate or password is alive.
         if (why.cause() != Silence.Cause.UNREACHABLE) firstAnswerMs = NEVER;
         if (firstAnswerMs == NEVER) return;
         if (isRefusing) changed.run();
-        else if (failures <= QUICK_RETRIES) way.loop().at(way.clock().nanosIn(QUICK_RETRY_MS), this::ask);
+        else if (failures <= QUICK_RETRIES) way.loop().at(way.clock().nanosIn(QUICK_RETRY_MS), this::sendProbe);
     }
 
     /// A closed connection proves nothing, since a proxy may have closed it. The next attempt to connect will tell.
@@ -123,7 +123,7 @@ final class WatchedPeer implements Manner, Link.Reply {
     public void parted() {
         if (isClosed || hasReconnected) return;
         hasReconnected = true;
-        way.loop().at(way.clock().nowNanos(), this::ask);
+        way.loop().at(way.clock().nowNanos(), this::sendProbe);
     }
 
     @Override

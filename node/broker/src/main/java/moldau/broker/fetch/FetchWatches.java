@@ -14,7 +14,7 @@ final class FetchWatches {
     private long requests;
 
     // The lock of this object guards these three.
-    private List<PartitionWatch> news = new ArrayList<>();
+    private List<PartitionWatch> changedWatches = new ArrayList<>();
     private List<PartitionWatch> changes = new ArrayList<>();
     private Reading waiting;
 
@@ -71,10 +71,10 @@ final class FetchWatches {
     }
 
     /// Queues a changed partition to be read again by the waiting fetch, or else by the next one.
-    void addNews(PartitionWatch watch) {
+    void queueChanged(PartitionWatch watch) {
         Reading woken;
         synchronized (this) {
-            if (!watch.isQueued) news.add(watch);
+            if (!watch.isQueued) changedWatches.add(watch);
             watch.isQueued = true;
             woken = waiting;
             waiting = null;
@@ -88,9 +88,9 @@ final class FetchWatches {
     }
 
     synchronized List<PartitionWatch> takeNews() {
-        if (news.isEmpty()) return List.of();
-        List<PartitionWatch> taken = news;
-        news = new ArrayList<>();
+        if (changedWatches.isEmpty()) return List.of();
+        List<PartitionWatch> taken = changedWatches;
+        changedWatches = new ArrayList<>();
         for (PartitionWatch each : taken) each.isQueued = false;
         return taken;
     }
@@ -102,12 +102,12 @@ final class FetchWatches {
         return taken;
     }
 
-    /// Wakes `reading` once, when the next partition is queued by [#addNews].
+    /// Wakes `reading` once, when the next partition is queued by [#queueChanged].
     ///
     /// @return false if one is queued already, and then `reading` is not woken
     synchronized boolean awaitNews(Reading reading) {
-        if (news.isEmpty()) waiting = reading;
-        return news.isEmpty();
+        if (changedWatches.isEmpty()) waiting = reading;
+        return changedWatches.isEmpty();
     }
 
     synchronized void stopWaiting() {

@@ -57,7 +57,7 @@ final class PartitionWatch implements News {
 
     @Override
     public void news() {
-        loop.all.addNews(this);
+        loop.all.queueChanged(this);
         end();
     }
 

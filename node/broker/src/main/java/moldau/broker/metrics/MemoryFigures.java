@@ -17,7 +17,7 @@ public record MemoryFigures(MemoryBudget budget, Loop loop) {
     private static final String SHARE = "share";
 
     /// The services are no part of the broker, and count their own share.
-    public static void tellServices(Readings to, long usedBytes) {
+    public static void reportServices(Readings to, long usedBytes) {
         to.value(USED, usedBytes, SHARE, "services");
     }
 

@@ -144,21 +144,21 @@ public record PartitionFigures(
         to.value(SEGMENTS, log.segments, tags);
         to.value(BYTES, log.bytes, tags);
         if (!log.settings.tiering().isOn()) {
-            tellPercent(to, RETAINED, log.bytes, log.settings.retentionBytes(), tags);
+            reportPercent(to, RETAINED, log.bytes, log.settings.retentionBytes(), tags);
         } else if (replicas != null) {
             if (log.remoteBytes >= 0) {
-                tellPercent(to, TIERED_RETAINED, log.bytes + log.remoteBytes, log.settings.retentionBytes(), tags);
+                reportPercent(to, TIERED_RETAINED, log.bytes + log.remoteBytes, log.settings.retentionBytes(), tags);
             }
-            tellPercent(to, LOCALLY_RETAINED, log.bytes, log.settings.tiering().localBytes(), tags);
+            reportPercent(to, LOCALLY_RETAINED, log.bytes, log.settings.tiering().localBytes(), tags);
         }
     }
 
-    private static void tellPercent(Readings to, Metric metric, long bytes, long limit, String[] tags) {
+    private static void reportPercent(Readings to, Metric metric, long bytes, long limit, String[] tags) {
         if (limit > 0) to.value(metric, Math.floor(100.0 * bytes / limit), tags);
     }
 
     /// Reports 0 for each total, so that a broker without partitions has these metrics too.
-    public static void tellNone(Readings to) {
+    public static void reportZeros(Readings to) {
         for (Metric each : List.of(PARTITIONS, OFFLINE, LEADERS, ALL_UNDER_REPLICATED, ALL_UNDER_MIN_ISR,
                 ALL_AT_MIN_ISR, REASSIGNING, PRODUCERS)) {
             to.value(each, 0);

@@ -66,7 +66,7 @@ final class AccessCopier {
                 .map(each -> new CreateAclsRequest.Creation(each.resourceType(), each.resourceName(),
                         each.patternType(), each.principal(), each.host(), each.operation(), each.permissionType()))
                 .toList());
-        return target.askController(request, CreateAclsResponse.class).thenAccept(answer -> {
+        return target.sendToController(request, CreateAclsResponse.class).thenAccept(answer -> {
             for (var each : answer.results()) refused(each.errorCode(), "an ACL", each.errorMessage(), notes);
         });
     }
@@ -82,7 +82,7 @@ final class AccessCopier {
         var request = new DeleteAclsRequest(acls.stream().map(each -> new DeleteAclsRequest.Filter(
                 each.resourceType(), each.resourceName(), each.patternType(), each.principal(), each.host(),
                 each.operation(), each.permissionType())).toList());
-        return target.askController(request, DeleteAclsResponse.class).thenAccept(answer -> {
+        return target.sendToController(request, DeleteAclsResponse.class).thenAccept(answer -> {
             for (var each : answer.filterResults()) MirrorFailure.check(each.errorCode(), "cannot remove an ACL");
         });
     }
@@ -109,7 +109,7 @@ final class AccessCopier {
         var operation = new AlterClientQuotasRequest.Operation(quota.key(), value == null ? 0 : value, value == null);
         var request = new AlterClientQuotasRequest(
                 List.of(new AlterClientQuotasRequest.Entry(quota.entity(), List.of(operation))), false);
-        return target.askController(request, AlterClientQuotasResponse.class).thenAccept(answer -> {
+        return target.sendToController(request, AlterClientQuotasResponse.class).thenAccept(answer -> {
             var result = answer.entries().getFirst();
             refused(result.errorCode(), "a quota", result.errorMessage(), notes);
         });

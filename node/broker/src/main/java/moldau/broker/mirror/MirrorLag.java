@@ -8,16 +8,16 @@ final class MirrorLag {
     private static final long QUIET_MS = 1_500;
 
     private long sourceEnd = -1;
-    private long heardMs = NEVER;
+    private long lastResponseMs = NEVER;
     /// The oldest end that has not been reached, and when the source reported it.
     private long goal = -1;
     private long goalMs;
     private long levelMs = NEVER;
 
     void heard(long highWatermark, long nowMs) {
-        assert nowMs >= heardMs : nowMs + " is before " + heardMs;
+        assert nowMs >= lastResponseMs : nowMs + " is before " + lastResponseMs;
         sourceEnd = highWatermark;
-        heardMs = nowMs;
+        lastResponseMs = nowMs;
         if (goal >= 0) return;
         goal = highWatermark;
         goalMs = nowMs;
@@ -26,17 +26,17 @@ final class MirrorLag {
     /// This partition has committed everything below `end`.
     void reached(long end) {
         if (goal < 0 || end < goal) return;
-        levelMs = end >= sourceEnd ? heardMs : goalMs;
+        levelMs = end >= sourceEnd ? lastResponseMs : goalMs;
         goal = end >= sourceEnd ? -1 : sourceEnd;
-        goalMs = heardMs;
+        goalMs = lastResponseMs;
     }
 
     long sourceEnd() {
         return sourceEnd;
     }
 
-    long heardMsAgo(long nowMs) {
-        return heardMs == NEVER ? -1 : nowMs - heardMs;
+    long responseAgeMs(long nowMs) {
+        return lastResponseMs == NEVER ? -1 : nowMs - lastResponseMs;
     }
 
     /// Returns how long ago this partition had all that the source had; -1 if it has not since its leader began.
@@ -45,6 +45,6 @@ final class MirrorLag {
     }
 
     boolean isLevel(long end, long nowMs) {
-        return heardMs != NEVER && end >= sourceEnd && nowMs - heardMs <= QUIET_MS;
+        return lastResponseMs != NEVER && end >= sourceEnd && nowMs - lastResponseMs <= QUIET_MS;
     }
 }

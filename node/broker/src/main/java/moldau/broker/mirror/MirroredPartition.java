@@ -147,7 +147,7 @@ final class MirroredPartition {
         // Under a low throttle every response is old, so age alone never causes two verifications in a row.
         boolean verifies = partition.mirror().sourceId().isEmpty() && LastBatch.exists(partition.log())
                 && (sourceLog == SourceLog.UNVERIFIED
-                        || chosenPurpose == FetchPurpose.COPY && lag.heardMsAgo(nowMs()) > TRUSTED_MS);
+                        || chosenPurpose == FetchPurpose.COPY && lag.responseAgeMs(nowMs()) > TRUSTED_MS);
         chosenPurpose = verifies ? FetchPurpose.VERIFY_LAST_BATCH : FetchPurpose.COPY;
     }
 
@@ -540,7 +540,7 @@ final class MirroredPartition {
         }
         lag.reached(end);
         return new MirrorProgress(partition.mirror().name(), topic(), index(), shown, log.earliestOffset(), end,
-                log.lastStableOffset(), lag.sourceEnd(), lag.heardMsAgo(nowMs()), lagMs(end), remedy, why);
+                log.lastStableOffset(), lag.sourceEnd(), lag.responseAgeMs(nowMs()), lagMs(end), remedy, why);
     }
 
     /// After a jump to the source's log start, the high watermark is there before the followers are.

@@ -174,7 +174,7 @@ final class SourceFetcher {
         /// An answer names a topic by its name or by its id at the source, depending on its version.
         private final Map<String, AskedTopic> byName = new HashMap<>();
         private final Map<Uuid, AskedTopic> byId = new HashMap<>();
-        private final List<MirroredPartition> asked = new ArrayList<>();
+        private final List<MirroredPartition> requested = new ArrayList<>();
 
         private record AskedTopic(Uuid id, Map<Integer, MirroredPartition> partitions) {}
 
@@ -201,7 +201,7 @@ final class SourceFetcher {
                 }
                 rows.add(one.request(each.getValue(), Math.min(bytes, PARTITION_BYTES), hasEpochs));
                 one.fetch = this;
-                asked.add(one);
+                requested.add(one);
                 topic.partitions().put(one.index(), one);
             }
             busy.add(broker);
@@ -224,10 +224,10 @@ final class SourceFetcher {
 
         @Override
         public void answered(Response response, int version) {
-            if (!isClosed) guard.run(() -> heard((FetchResponse) response, version));
+            if (!isClosed) guard.run(() -> handleResponse((FetchResponse) response, version));
         }
 
-        private void heard(FetchResponse answer, int version) {
+        private void handleResponse(FetchResponse answer, int version) {
             if (answer.errorCode() != Errors.NONE) {
                 failed(MirrorFailure.text(answer.errorCode(), "the source refuses to fetch", null));
                 return;
@@ -259,12 +259,12 @@ final class SourceFetcher {
 
         private void failed(String why) {
             isRefreshUrgent = true;
-            for (MirroredPartition each : asked) if (each.fetch == this && each.isCurrent()) each.waits(why);
+            for (MirroredPartition each : requested) if (each.fetch == this && each.isCurrent()) each.waits(why);
             end(HELD_NANOS);
         }
 
         private void end(long pauseNanos) {
-            for (MirroredPartition each : asked) if (each.fetch == this) each.fetch = null;
+            for (MirroredPartition each : requested) if (each.fetch == this) each.fetch = null;
             if (pauseNanos == 0) shard.loop().atTurnEnd(this::next);
             else shard.loop().at(shard.clock().nowNanos() + pauseNanos, this::next);
         }
@@ -277,7 +277,7 @@ final class SourceFetcher {
 
     private void take(MirroredPartition of, FetchResponse.Partition row) {
         if (row.errorCode() == Errors.OFFSET_OUT_OF_RANGE) {
-            askRange(of);
+            requestOffsetRange(of);
         } else if (row.errorCode() != Errors.NONE) {
             isRefreshUrgent = true;
             of.waits(MirrorFailure.text(row.errorCode(), "the source refuses to fetch", null));
@@ -294,7 +294,7 @@ final class SourceFetcher {
         }
     }
 
-    private void askRange(MirroredPartition of) {
+    private void requestOffsetRange(MirroredPartition of) {
         var question = new Object();
         of.fetch = question;
         TopicPartition name = of.partition.name();

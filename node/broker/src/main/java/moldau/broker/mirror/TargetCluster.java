@@ -110,7 +110,7 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
                 : BrokerCalls.call(peers.at(new Endpoint(at.host(), at.port())), request, versionMax, type);
     }
 
-    <A extends Response> CompletableFuture<A> askController(Request request, Class<A> type) {
+    <A extends Response> CompletableFuture<A> sendToController(Request request, Class<A> type) {
         var future = new CompletableFuture<A>();
         controller.ask(request, request.api().versionMax(), shard.loop(), answer -> future.complete(type.cast(answer)));
         return future;
@@ -123,7 +123,7 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
                 rows.add(new IncrementalAlterConfigsRequest.Config(key, (byte) (value == null ? 1 : 0), value)));
         var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(
                 List.of(new IncrementalAlterConfigsRequest.Resource(resource.type(), resource.name(), rows)));
-        return askController(request, IncrementalAlterConfigsResponse.class).thenAccept(answer -> {
+        return sendToController(request, IncrementalAlterConfigsResponse.class).thenAccept(answer -> {
             for (var each : answer.responses()) {
                 if (each.errorCode() == Errors.NONE) continue;
                 String what = resource.name().isEmpty() ? "the mirror"

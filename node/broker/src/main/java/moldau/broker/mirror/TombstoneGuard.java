@@ -29,7 +29,7 @@ final class TombstoneGuard {
     /// The source's end when this leader began with an empty log, and the records below it that were copied.
     private long firstEnd = NONE;
     private long copied;
-    private boolean owesRecount;
+    private boolean isRecountPending;
     private long recountOffset;
     private long recounted;
 
@@ -59,7 +59,7 @@ final class TombstoneGuard {
         completeMs = nowMs;
         markEnd = NONE;
         retentionMs = FOR_EVER;
-        owesRecount = false;
+        isRecountPending = false;
     }
 
     /// The log ends at `end`, after an answer in which the source ended at `sourceEnd`.
@@ -81,7 +81,7 @@ final class TombstoneGuard {
     boolean allowsGap(long sourceEnd, long nowMs) {
         if (nowMs - completeMs <= retentionMs) return true;
         if (sourceEnd != firstEnd) return false;
-        owesRecount = true;
+        isRecountPending = true;
         return true;
     }
 
@@ -95,7 +95,7 @@ final class TombstoneGuard {
 
     /// Whether the next fetch is for the recount, at [#recountOffset].
     boolean recounts(long end) {
-        return owesRecount && end >= firstEnd;
+        return isRecountPending && end >= firstEnd;
     }
 
     long recountOffset() {
@@ -113,10 +113,10 @@ final class TombstoneGuard {
             recountOffset = batch.nextOffset();
         }
         if (recountOffset < firstEnd) return true;
-        owesRecount = recounted != copied;
+        isRecountPending = recounted != copied;
         // A stopped partition goes on asking, and must name an offset that the source has.
         recountOffset = firstEnd;
-        return !owesRecount;
+        return !isRecountPending;
     }
 
     /// A batch in a format before Kafka 0.11 does not tell its count, and shrinks if it loses records.

@@ -132,7 +132,7 @@ final class TopicCopier {
             var wish = CreateTopicsRequest.Topic.DEFAULT.withName(topic.name()).withNumPartitions(partitions.size())
                     .withReplicationFactor(replicas(topic)).withConfigs(settings.entrySet().stream()
                             .map(each -> new CreateTopicsRequest.Config(each.getKey(), each.getValue())).toList());
-            return target.askController(
+            return target.sendToController(
                     CreateTopicsRequest.DEFAULT.withTopics(List.of(wish)), CreateTopicsResponse.class);
         }).thenAccept(answer -> {
             var result = answer.topics().getFirst();
@@ -167,8 +167,9 @@ final class TopicCopier {
     private CompletableFuture<Void> grow(SourceCluster.Topic topic) {
         var request = CreatePartitionsRequest.DEFAULT.withTimeoutMs(SourceCluster.ANSWER_MS).withIsMirror(true)
                 .withTopics(List.of(new CreatePartitionsRequest.Topic(topic.name(), topic.leaders().size(), null)));
-        return target.askController(request, CreatePartitionsResponse.class).thenAccept(answer -> MirrorFailure.check(
-                answer.results().getFirst().errorCode(), "cannot add partitions to " + topic.name()));
+        return target.sendToController(request, CreatePartitionsResponse.class)
+                .thenAccept(answer -> MirrorFailure.check(
+                        answer.results().getFirst().errorCode(), "cannot add partitions to " + topic.name()));
     }
 
     private CompletableFuture<Void> failBack(

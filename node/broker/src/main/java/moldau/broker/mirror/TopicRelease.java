@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 /// 4. The topic's mirror settings are removed.
 final class TopicRelease {
     /// A failover is for emergencies, so a coordinator that does not answer delays it only so long.
-    private static final long GROUPS_PATIENCE_MS = 60_000;
+    private static final long GROUPS_TIMEOUT_MS = 60_000;
     private static final long NOT_FAILING = Long.MAX_VALUE;
     private static final int AT_ONCE = 100;
     private static final Logger LOG = LoggerFactory.getLogger(TopicRelease.class);
@@ -116,7 +116,7 @@ final class TopicRelease {
             return groups.write(mirror, outside, said);
         }), said::problem).thenApply(_ -> {
             if (!said.holdsUp()) return true;
-            groupsDeadlineMs = Math.min(groupsDeadlineMs, clock.nowMs() + GROUPS_PATIENCE_MS);
+            groupsDeadlineMs = Math.min(groupsDeadlineMs, clock.nowMs() + GROUPS_TIMEOUT_MS);
             String why = said.of(mirror.name()).getFirst().text();
             notes.waiting(why);
             if (clock.nowMs() < groupsDeadlineMs) return false;

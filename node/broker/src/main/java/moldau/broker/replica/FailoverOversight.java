@@ -14,7 +14,7 @@ import moldau.state.cluster.ClusterDelta;
 
 /// Connects the parts of fast failover that one event loop runs to its requests, its metadata and its clock.
 public final class FailoverOversight implements Oversight, Component {
-    private static final long LOOK_MS = 200;
+    private static final long CHECK_INTERVAL_MS = 200;
 
     private final Shard shard;
     private final FailoverParts failover;
@@ -25,7 +25,7 @@ public final class FailoverOversight implements Oversight, Component {
     private final WaitingWrites waiting;
     private final EarlyLeavers leavers;
     private final GuardedJob job;
-    private boolean willLook;
+    private boolean isCheckScheduled;
     private boolean stopped;
 
     public FailoverOversight(Shard shard, SlowNodes slowNodes, Proposals proposals, FailoverParts failover) {
@@ -37,8 +37,8 @@ public final class FailoverOversight implements Oversight, Component {
         this.handovers = new LeaderHandovers(shard, pins);
         this.waiting = new WaitingWrites(shard, slowNodes, proposals, lease);
         this.leavers = new EarlyLeavers(shard, slow.limits().lagMsMax());
-        this.job = new GuardedJob(shard, "pinned leaders", handovers::callOffAll, this::lookLater);
-        failover.pins().onWanted(() -> shard.loop().insist(job.task(this::lookLater)));
+        this.job = new GuardedJob(shard, "pinned leaders", handovers::callOffAll, this::scheduleCheck);
+        failover.pins().onWanted(() -> shard.loop().insist(job.task(this::scheduleCheck)));
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class FailoverOversight implements Oversight, Component {
         if (kind == WriteKind.IDEMPOTENT) return;
         pins.pin(partition, kind);
         if (kind == WriteKind.UNACKNOWLEDGED) handovers.callOff(partition);
-        lookLater();
+        scheduleCheck();
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class FailoverOversight implements Oversight, Component {
     @Override
     public void whenSafe(Partition partition, long endOffset, Waiter waiter) {
         lease.whenSafe(partition, endOffset, waiter);
-        lookLater();
+        scheduleCheck();
     }
 
     @Override
@@ -100,21 +100,21 @@ public final class FailoverOversight implements Oversight, Component {
         waiting.stop();
     }
 
-    private void lookLater() {
-        if (willLook || stopped) return;
+    private void scheduleCheck() {
+        if (isCheckScheduled || stopped) return;
         if (pins.isEmpty() && lease.isIdle() && handovers.isIdle() && failover.pins().wanted().isEmpty()) return;
-        shard.loop().at(shard.clock().nanosIn(LOOK_MS), () -> {
-            willLook = false;
-            if (!stopped && !job.isPaused()) job.run(this::look);
+        shard.loop().at(shard.clock().nanosIn(CHECK_INTERVAL_MS), () -> {
+            isCheckScheduled = false;
+            if (!stopped && !job.isPaused()) job.run(this::runCheck);
         });
-        willLook = true;
+        isCheckScheduled = true;
     }
 
-    private void look() {
+    private void runCheck() {
         long nowMs = shard.clock().nowMs();
         lease.look();
         handovers.look(failover.lease().isHeld() ? failover.pins().wanted() : Set.of(), nowMs);
         pins.expire(nowMs);
-        lookLater();
+        scheduleCheck();
     }
 }

@@ -32,7 +32,7 @@ final class GapFill {
     private final ReplicaReader reader;
     private final Seldom warnings;
     private final Guard guard = this::failed;
-    private final ArrayDeque<Integer> toAsk = new ArrayDeque<>();
+    private final ArrayDeque<Integer> brokersToTry = new ArrayDeque<>();
     /// The brokers that may have the next offset but did not send it in this round, with the reasons.
     private final List<String> unsure = new ArrayList<>();
     /// The lowest later offset that a broker has named in this round.
@@ -67,8 +67,8 @@ final class GapFill {
     void beginRound() {
         guard.run(() -> {
             isBusy = true;
-            toAsk.clear();
-            toAsk.addAll(reader.others(partition));
+            brokersToTry.clear();
+            brokersToTry.addAll(reader.others(partition));
             unsure.clear();
             resumesAt = gap.endOffset();
             offsetBeforeRound = gap.offset();
@@ -79,8 +79,8 @@ final class GapFill {
     private void next() {
         if (isOver()) return;
         if (gap.isFilled()) finish();
-        else if (toAsk.isEmpty()) endRound();
-        else reader.read(toAsk.peek(), partition, gap.offset(), guard.callback(this::take));
+        else if (brokersToTry.isEmpty()) endRound();
+        else reader.read(brokersToTry.peek(), partition, gap.offset(), guard.callback(this::take));
     }
 
     private void take(FetchResponse.Partition row) {
@@ -93,11 +93,11 @@ final class GapFill {
             isBusy = false;
             return;
         }
-        if (!ReplicaReader.hasRecords(row) || !gap.append(row.records())) judge(toAsk.remove(), row);
+        if (!ReplicaReader.hasRecords(row) || !gap.append(row.records())) handleResponse(brokersToTry.remove(), row);
         next();
     }
 
-    private void judge(int broker, FetchResponse.Partition row) {
+    private void handleResponse(int broker, FetchResponse.Partition row) {
         PartitionImage image = image();
         boolean isBehind = row.errorCode() == Errors.NONE && row.highWatermark() <= gap.offset()
                 && image != null && image.hasLeader() && !image.complete().has(broker);

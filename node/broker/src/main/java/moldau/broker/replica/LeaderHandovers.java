@@ -22,7 +22,7 @@ import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 final class LeaderHandovers {
     /// How long the controller must keep asking. A broker that wakes from a pause is still suspected briefly, and
     /// should keep its partitions.
-    private static final long ASKED_MS = 1_000;
+    private static final long REQUESTED_MS_MIN = 1_000;
     /// Followers that are further behind would keep producers waiting for too long.
     private static final long LAG_MS_MAX = 3_000;
     private static final long STAGE_MS_MAX = 4_000;
@@ -80,7 +80,7 @@ final class LeaderHandovers {
         return switch (attempt.stage) {
             case ASKED -> {
                 if (!isWanted) yield Stage.OVER;
-                yield forMs >= ASKED_MS && mayDrain(partition, nowMs) ? drained(partition, 0) : Stage.ASKED;
+                yield forMs >= REQUESTED_MS_MIN && mayDrain(partition, nowMs) ? drained(partition, 0) : Stage.ASKED;
             }
             case DRAINING -> isWanted ? drained(partition, forMs) : Stage.OVER;
             case RELEASED -> forMs < (isWanted ? STAGE_MS_MAX : METADATA_MS) ? Stage.RELEASED : Stage.RESTING;

@@ -20,7 +20,7 @@ final class LeaseCheck {
     static final long DESERTED_MS = 1_500;
 
     /// No silence is long enough: the followers must have said that they have another leader.
-    private static final long UNTIL_TOLD = Long.MAX_VALUE;
+    private static final long NO_TIMEOUT = Long.MAX_VALUE;
 
     private final Shard shard;
     private final LeaderLease lease;
@@ -41,18 +41,18 @@ final class LeaseCheck {
         Leading leading = partition.leading();
         if (lease.isHeld() && (pins.has(partition) || !leading.canSpareLeader())) return false;
         long nowMs = shard.clock().nowMs();
-        return leading.isDeserted(nowMs, patienceMs(partition, kind, nowMs)) && hasSuccessor(leading);
+        return leading.isDeserted(nowMs, silenceTimeoutMs(partition, kind, nowMs)) && hasSuccessor(leading);
     }
 
     /// How long the followers may be silent before such a write is rejected.
-    private long patienceMs(Partition partition, WriteKind kind, long nowMs) {
+    private long silenceTimeoutMs(Partition partition, WriteKind kind, long nowMs) {
         Leading leading = partition.leading();
         // A rejected write with `acks=0` is lost for sure.
-        if (kind == WriteKind.UNACKNOWLEDGED || !canBeReplacedEarly(leading)) return UNTIL_TOLD;
+        if (kind == WriteKind.UNACKNOWLEDGED || !canBeReplacedEarly(leading)) return NO_TIMEOUT;
         boolean isRetryHarmless = kind == WriteKind.IDEMPOTENT && !pins.has(partition);
         if (isRetryHarmless || lease.isHeld()) return DESERTED_MS;
         // The lease also ends when there is no controller, and then nobody replaces a leader that was merely held up.
-        return leading.hasInSyncFollower(each -> nowMs < slow.receivesUntilMs(each)) ? UNTIL_TOLD : lease.sessionMs();
+        return leading.hasInSyncFollower(each -> nowMs < slow.receivesUntilMs(each)) ? NO_TIMEOUT : lease.sessionMs();
     }
 
     /// Whether fast failover could replace this leader. If not, it accepts writes however long its followers are
@@ -66,7 +66,7 @@ final class LeaseCheck {
         Leading leading = partition.leading();
         if (!lease.isRequired() || leading.replicas().replicas().length == 1) return true;
         boolean stays = lease.isHeld() ? pins.isInForce(partition) || !leading.canSpareLeader()
-                : !leading.isDeserted(shard.clock().nowMs(), canBeReplacedEarly(leading) ? DESERTED_MS : UNTIL_TOLD);
+                : !leading.isDeserted(shard.clock().nowMs(), canBeReplacedEarly(leading) ? DESERTED_MS : NO_TIMEOUT);
         return stays || !hasSuccessor(leading);
     }
 

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// | a gap in a compacted log | The replica leaves the ISR, and makes a [FreshCopy]. |
 public final class LossRepair implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(LossRepair.class);
-    private static final long LOOK_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
     private static final int FILLS_MAX = 4;
     /// Replicas that all have gaps would otherwise pass the leadership around without end.
     private static final long RESIGN_AGAIN_MS = 15 * 60_000;
@@ -51,7 +51,7 @@ public final class LossRepair implements Component {
 
     @Override
     public void start() {
-        lookLater(new GuardedJob(shard, "repair of lost files"));
+        scheduleCheck(new GuardedJob(shard, "repair of lost files"));
     }
 
     @Override
@@ -59,17 +59,17 @@ public final class LossRepair implements Component {
         reader.close();
     }
 
-    private void lookLater(GuardedJob job) {
-        shard.loop().at(shard.clock().nanosIn(LOOK_MS), () -> {
+    private void scheduleCheck(GuardedJob job) {
+        shard.loop().at(shard.clock().nanosIn(CHECK_INTERVAL_MS), () -> {
             if (reader.isClosed()) return;
-            lookLater(job);
-            if (!job.isPaused()) job.run(this::look);
+            scheduleCheck(job);
+            if (!job.isPaused()) job.run(this::checkPartitions);
         });
     }
 
-    private void look() {
+    private void checkPartitions() {
         resigned.values().removeIf(each -> shard.clock().nowMs() - each.latestMs > RESIGN_AGAIN_MS);
-        for (Partition each : shard.partitions()) if (!each.isGone()) look(each);
+        for (Partition each : shard.partitions()) if (!each.isGone()) checkPartition(each);
         fills.values().removeIf(GapFill::isOver);
         long free = FILLS_MAX - fills.values().stream().filter(GapFill::isBusy).count();
         for (Gap each : fills.keySet().stream().filter(gap -> !fills.get(gap).isBusy()).limit(free).toList()) {
@@ -78,7 +78,7 @@ public final class LossRepair implements Component {
         }
     }
 
-    private void look(Partition partition) {
+    private void checkPartition(Partition partition) {
         Losses losses = partition.log().losses();
         for (String each : losses.takeNotes()) LOG.warn("{}: {}", partition, each);
         if (losses.needsReopening()) {

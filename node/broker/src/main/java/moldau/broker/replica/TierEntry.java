@@ -40,24 +40,24 @@ final class TierEntry {
 
     void start() {
         of.isAsked = true;
-        askStart(of.endOffset() == 0 && all.beginsAtTierEnd() ? EARLIEST_PENDING_UPLOAD : EARLIEST_LOCAL);
+        requestStartOffset(of.endOffset() == 0 && all.beginsAtTierEnd() ? EARLIEST_PENDING_UPLOAD : EARLIEST_LOCAL);
     }
 
-    private void askStart(long which) {
+    private void requestStartOffset(long which) {
         var row = ListOffsetsRequest.Partition.DEFAULT.withPartitionIndex(of.partition.name().partition())
                 .withCurrentLeaderEpoch(of.following.epoch()).withTimestamp(which);
         var topic = ListOffsetsRequest.Topic.DEFAULT.withName(of.partition.name().topic()).withPartitions(List.of(row));
-        ask(ListOffsetsRequest.DEFAULT.withReplicaId(all.self().id()).withTopics(List.of(topic)), response -> {
+        sendToLeader(ListOffsetsRequest.DEFAULT.withReplicaId(all.self().id()).withTopics(List.of(topic)), response -> {
             var start = ((ListOffsetsResponse) response).topics().stream().flatMap(each -> each.partitions().stream())
                     .filter(each -> each.errorCode() == Errors.NONE && each.offset() > 0).findFirst();
-            if (start.isPresent()) askEpoch(start.get().offset(), start.get().leaderEpoch());
-            else if (which != EARLIEST_LOCAL) askStart(EARLIEST_LOCAL);
+            if (start.isPresent()) requestEpochEnd(start.get().offset(), start.get().leaderEpoch());
+            else if (which != EARLIEST_LOCAL) requestStartOffset(EARLIEST_LOCAL);
             else failed("it did not return its local log start offset");
         });
     }
 
     /// If `start` is the first offset of its epoch, the one before belongs to an earlier epoch.
-    private void askEpoch(long start, int epoch) {
+    private void requestEpochEnd(long start, int epoch) {
         if (epoch <= 0) {
             find(start, epoch);
             return;
@@ -65,7 +65,7 @@ final class TierEntry {
         var row = new OffsetForLeaderEpochRequest.Partition(
                 of.partition.name().partition(), of.following.epoch(), epoch - 1);
         var topic = new OffsetForLeaderEpochRequest.Topic(of.partition.name().topic(), List.of(row));
-        ask(new OffsetForLeaderEpochRequest(all.self().id(), List.of(topic)), response -> {
+        sendToLeader(new OffsetForLeaderEpochRequest(all.self().id(), List.of(topic)), response -> {
             var before = ((OffsetForLeaderEpochResponse) response).topics().stream()
                     .flatMap(each -> each.partitions().stream())
                     .filter(each -> each.errorCode() == Errors.NONE).findFirst();
@@ -95,7 +95,7 @@ final class TierEntry {
         }));
     }
 
-    private void ask(Request request, Consumer<Response> then) {
+    private void sendToLeader(Request request, Consumer<Response> then) {
         leader.ask(request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {

@@ -13,7 +13,7 @@ import moldau.replication.isr.Leading;
 /// tells [SlowNodes] which replicas they wait for, proposes removing slow ones from the ISR, and fails the writes if
 /// this leader is cut off. On the shard's loop.
 final class WaitingWrites {
-    private static final long LOOK_MS = 200;
+    private static final long CHECK_INTERVAL_MS = 200;
     /// A timer that fires later than this shows that the event loop itself was paused.
     private static final long PAUSE_MS_MIN = 300;
 
@@ -23,7 +23,7 @@ final class WaitingWrites {
     private final LeaseCheck lease;
     private final GuardedJob job;
     private final List<Timed> timed = new ArrayList<>();
-    private boolean willLook;
+    private boolean isCheckScheduled;
     private boolean stopped;
 
     private record Timed(Partition partition, Leading leading) {}
@@ -33,7 +33,7 @@ final class WaitingWrites {
         this.slow = slow;
         this.proposals = proposals;
         this.lease = lease;
-        this.job = new GuardedJob(shard, "slow replicas", () -> {}, this::lookLater);
+        this.job = new GuardedJob(shard, "slow replicas", () -> {}, this::scheduleCheck);
         slow.add(this);
     }
 
@@ -46,28 +46,28 @@ final class WaitingWrites {
         Leading leading = partition.leading();
         if (leading == null || !leading.times().awaited(endOffset, shard.clock().nowMs())) return;
         timed.add(new Timed(partition, leading));
-        lookLater();
+        scheduleCheck();
     }
 
     /// On any loop.
     void suspectsChanged() {
         shard.loop().insist(job.task(() -> {
             leaveOutSuspects();
-            lookLater();
+            scheduleCheck();
         }));
     }
 
-    private void lookLater() {
-        if (willLook || stopped) return;
-        long dueMs = shard.clock().nowMs() + LOOK_MS;
-        shard.loop().at(shard.clock().nanosIn(LOOK_MS), () -> {
-            willLook = false;
-            if (!stopped && !job.isPaused()) job.run(() -> look(dueMs));
+    private void scheduleCheck() {
+        if (isCheckScheduled || stopped) return;
+        long dueMs = shard.clock().nowMs() + CHECK_INTERVAL_MS;
+        shard.loop().at(shard.clock().nanosIn(CHECK_INTERVAL_MS), () -> {
+            isCheckScheduled = false;
+            if (!stopped && !job.isPaused()) job.run(() -> runCheck(dueMs));
         });
-        willLook = true;
+        isCheckScheduled = true;
     }
 
-    private void look(long dueMs) {
+    private void runCheck(long dueMs) {
         long nowMs = shard.clock().nowMs();
         timed.removeIf(each -> !each.partition().isLeader() || each.partition().leading() != each.leading());
         if (nowMs - dueMs > PAUSE_MS_MIN && !timed.isEmpty()) {
@@ -77,7 +77,7 @@ final class WaitingWrites {
             survey(nowMs);
         }
         leaveOutSuspects();
-        if (!timed.isEmpty() || !slow.brokers().suspects().isEmpty()) lookLater();
+        if (!timed.isEmpty() || !slow.brokers().suspects().isEmpty()) scheduleCheck();
     }
 
     private void survey(long nowMs) {

@@ -160,7 +160,7 @@ public final class Authentications {
     }
 
     /// Whether any listener has token issuers whose keys [#look] must refresh.
-    boolean wantsLooking() {
+    boolean needsPeriodicCheck() {
         return mechanisms.values().stream().anyMatch(each -> each.issuers().isPresent());
     }
 

@@ -106,7 +106,7 @@ interface Exchange {
 
         private final TokenCheck tokens;
         private String user = "";
-        private String trouble = "";
+        private String failureReason = "";
 
         ByToken(TokenCheck tokens) {
             this.tokens = tokens;
@@ -119,7 +119,7 @@ interface Exchange {
 
         @Override
         public String trouble() {
-            return trouble;
+            return failureReason;
         }
 
         @Override
@@ -133,7 +133,7 @@ interface Exchange {
         }
 
         private Said next(byte[] message, Function<String, TokenCheck.Good> check) {
-            if (!trouble.isEmpty()) return new Said.Refused(trouble);
+            if (!failureReason.isEmpty()) return new Said.Refused(failureReason);
             TokenCheck.Good good;
             try {
                 good = check.apply(Bearer.token(message));
@@ -141,7 +141,7 @@ interface Exchange {
                 throw later;
             } catch (Malformed bad) {
                 if (bad instanceof TokenExpired expired) user = expired.user();
-                trouble = "Authentication failed: " + bad.getMessage();
+                failureReason = "Authentication failed: " + bad.getMessage();
                 return new Said.Challenge(ScramText.utf8(BAD));
             }
             if (good == null) return null;

@@ -12,7 +12,7 @@ import moldau.broker.plugin.NodePlugins;
 
 /// The encryption and authentication of a node's connections.
 public final class Guards {
-    private static final long LOOK_NANOS = 10_000_000_000L;
+    private static final long CHECK_INTERVAL_NANOS = 10_000_000_000L;
 
     private final World world;
     private final ListenerNetworks networks;
@@ -49,10 +49,10 @@ public final class Guards {
     /// Schedules the next check if any listener needs it, for example one that was just added. On the controller's
     /// loop.
     public void watchMore() {
-        if (isWatching || !networks.wantsLooking() && !authentications.wantsLooking()) return;
+        if (isWatching || !networks.needsPeriodicCheck() && !authentications.needsPeriodicCheck()) return;
         isWatching = true;
         Loop loop = world.loops().controller();
-        loop.at(world.clock().nowNanos() + LOOK_NANOS, () -> {
+        loop.at(world.clock().nowNanos() + CHECK_INTERVAL_NANOS, () -> {
             Settings effective = now.get();
             reloading.run(this, () -> {
                 networks.look(effective);

@@ -32,8 +32,8 @@ final class ListenerKeys implements TlsEngines {
     private SortedMap<String, String> texts;
     private Map<String, byte[]> bytes;
     /// The last error that was logged, so that it is not repeated.
-    private String trouble = "";
-    private long toldDays = Long.MAX_VALUE;
+    private String lastLoggedError = "";
+    private long lastWarnedDays = Long.MAX_VALUE;
 
     /// Loads the keys, which blocks.
     ///
@@ -60,8 +60,8 @@ final class ListenerKeys implements TlsEngines {
     void warn(long wallMs) {
         long seconds = secondsLeft(wallMs);
         long days = Math.floorDiv(seconds, DAY_SECONDS);
-        if (days >= WARN_DAYS || days == toldDays) return;
-        toldDays = days;
+        if (days >= WARN_DAYS || days == lastWarnedDays) return;
+        lastWarnedDays = days;
         if (seconds < 0) {
             LOG.error("The TLS certificate of listener {} has expired. Clients cannot connect until you replace the"
                     + " keystore; no restart is needed.", listener);
@@ -89,11 +89,11 @@ final class ListenerKeys implements TlsEngines {
         try {
             if (texts(settings).equals(texts) && areFilesSame()) return;
             read(settings, noting -> identity.renewed(settings, noting, Instant.ofEpochMilli(wallMs)));
-            trouble = "";
+            lastLoggedError = "";
             LOG.info("Listener {} has reloaded its TLS keys and certificates", listener);
         } catch (IllegalArgumentException | DiskFault e) {
-            if (trouble.equals(e.getMessage())) return;
-            trouble = e.getMessage();
+            if (lastLoggedError.equals(e.getMessage())) return;
+            lastLoggedError = e.getMessage();
             LOG.error("The new TLS keys of listener {} are not usable, so the previous keys stay in use: {}",
                     listener, e.getMessage());
         }

@@ -31,7 +31,7 @@ final class ListenerMechanisms {
     private static final String PLAIN = "PLAIN";
     /// Begins a JAAS option that names a user and holds a password.
     private static final String USER = "user_";
-    private static final Secret NOBODY = new Secret("");
+    private static final Secret DUMMY_PASSWORD = new Secret("");
 
     /// What all listeners of a node share.
     ///
@@ -140,7 +140,7 @@ final class ListenerMechanisms {
 
     /// A password is compared in any case, so that the time does not tell whether there is such a user.
     private boolean isListed(String user, Secret password) {
-        return passwords.getOrDefault(user, NOBODY).matches(password) && hasPassword(user);
+        return passwords.getOrDefault(user, DUMMY_PASSWORD).matches(password) && hasPassword(user);
     }
 
     /// Whether the JAAS entry of PLAIN lists this user.

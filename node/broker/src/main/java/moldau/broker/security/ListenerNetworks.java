@@ -106,7 +106,7 @@ public final class ListenerNetworks {
         return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
     }
 
-    private static TlsIdentity.ClientCertificate asked(
+    private static TlsIdentity.ClientCertificate clientAuth(
             Settings all, String listener, SecurityProtocol protocol, Settings own) {
         boolean counts = ClientAuth.decidingKey(all.given(), listener, protocol.code()).isPresent();
         return switch (counts ? own.get(AccessSettings.SSL_CLIENT_AUTH) : "none") {
@@ -120,7 +120,7 @@ public final class ListenerNetworks {
         Settings own = ListenerSettings.of(all, listener);
         ListenerKeys identity;
         try {
-            identity = new ListenerKeys(listener, own, world::file, asked(all, listener, protocol, own));
+            identity = new ListenerKeys(listener, own, world::file, clientAuth(all, listener, protocol, own));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("Listener " + listener + ": " + e.getMessage());
         }
@@ -135,7 +135,7 @@ public final class ListenerNetworks {
     }
 
     /// Whether any listener has TLS keys that [#look] must check.
-    boolean wantsLooking() {
+    boolean needsPeriodicCheck() {
         return !keys.isEmpty();
     }
 
@@ -144,7 +144,7 @@ public final class ListenerNetworks {
     /// @param now the node's current settings
     void look(Settings now) {
         keys.forEach((listener, each) -> {
-            look(listener, each, now);
+            checkKeys(listener, each, now);
             each.warn(world.clock().wallMs());
         });
     }
@@ -164,7 +164,7 @@ public final class ListenerNetworks {
         return left;
     }
 
-    private void look(String listener, ListenerKeys keys, Settings effective) {
+    private void checkKeys(String listener, ListenerKeys keys, Settings effective) {
         Settings own;
         try {
             own = ListenerSettings.of(effective, listener);

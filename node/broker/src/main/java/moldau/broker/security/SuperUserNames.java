@@ -30,12 +30,12 @@ final class SuperUserNames {
 
     /// @throws Malformed if a token must not make its bearer this principal
     void check(Principal principal) {
-        if (!guarded.contains(principal.toString()) || !isSingleSignOn && !isSomebodyElses(principal.name())) return;
+        if (!guarded.contains(principal.toString()) || !isSingleSignOn && !isOtherIdentity(principal.name())) return;
         throw new Malformed(principal + " is a super user, and may log in with a token only if "
                 + OidcSettings.SUPER_USERS.key() + " lists it");
     }
 
-    private boolean isSomebodyElses(String name) {
+    private boolean isOtherIdentity(String name) {
         return name.equals(Principal.ANONYMOUS.name()) || name.startsWith("CN=") || hasPassword.test(name);
     }
 }

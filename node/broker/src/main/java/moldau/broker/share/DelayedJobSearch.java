@@ -34,10 +34,10 @@ final class DelayedJobSearch {
     void from(long offset) {
         LongConsumer ended = at -> done.accept(new Result(at, found));
         if (wanted.scheduling.notBeforeHeader().isEmpty()) ended.accept(end);
-        else new JobScan(partition, wanted.scheduling, end, guard, (job, _) -> goesOnAfter(job), ended).from(offset);
+        else new JobScan(partition, wanted.scheduling, end, guard, (job, _) -> continuesAfter(job), ended).from(offset);
     }
 
-    private boolean goesOnAfter(RecordTraits job) {
+    private boolean continuesAfter(RecordTraits job) {
         if (job.notBeforeMs() > Math.max(0, wanted.dueAfterMs) && job.notBeforeMs() < wanted.dueBeforeMs) found = job;
         return found == null;
     }

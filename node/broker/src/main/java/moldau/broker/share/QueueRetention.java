@@ -22,11 +22,11 @@ import moldau.state.share.StateAnswer;
 import moldau.state.share.StateQuestion;
 import moldau.wire.mirror.TopicMirror;
 
-/// Makes retention wait for the jobs that share groups are holding back. On the shard's loop.
+/// Keeps retention from deleting the delayed jobs of share groups. Runs on the shard's event loop.
 ///
-/// When records of a partition expire, each group with delays is asked how far it has come, and its [QueueHold] says
-/// what has to stay. Every replica does that by itself, from the share coordinator and its own log. So nothing is
-/// stored, and jobs are also kept while no worker runs and on the followers that may lead next.
+/// When records of a partition expire, the progress of each group with delays is read, and its [QueueHold] decides
+/// which records must stay. Every replica does this independently, from the share coordinator and its own log. So
+/// nothing is stored, and jobs are also kept while no worker runs and on the followers that may lead next.
 public final class QueueRetention implements RetentionHolds, Component {
     /// A mirror copies the groups every few seconds, so they have arrived well within this time.
     private static final long MIRRORED_GROUPS_MS = 60_000;
@@ -38,12 +38,12 @@ public final class QueueRetention implements RetentionHolds, Component {
     private final Map<Partition, Check> checks = new HashMap<>();
     /// When each mirrored partition first had expired records.
     private final Map<Partition, Long> firstExpiryMs = new HashMap<>();
-    /// They run one at a time, because each may hold a piece of a log in memory.
+    /// The pending searches for delayed jobs. They run one at a time, because each may hold part of a log in memory.
     private final ArrayDeque<Task> searches = new ArrayDeque<>();
 
     private enum Phase { IDLE, ASKING, DECIDED }
 
-    /// Of one partition.
+    /// The state of the retention check of one partition.
     private static final class Check {
         final Map<String, QueueHold> holds = new HashMap<>();
         Phase phase = Phase.IDLE;
@@ -70,7 +70,7 @@ public final class QueueRetention implements RetentionHolds, Component {
         }
         Check check = checks.computeIfAbsent(partition, _ -> new Check());
         if (check.phase == Phase.DECIDED) {
-            // A result counts once, because groups can be reset and their settings can change.
+            // A result is used only once, because groups can be reset and their settings can change.
             check.phase = Phase.IDLE;
             return Math.min(expiredEnd, check.deletableEnd);
         }
@@ -80,7 +80,7 @@ public final class QueueRetention implements RetentionHolds, Component {
             check.deletableEnd = expiredEnd;
             check.again = again;
             check.holds.keySet().retainAll(groups);
-            job.run(() -> groups.forEach(each -> ask(partition, check, each)));
+            job.run(() -> groups.forEach(each -> requestProgress(partition, check, each)));
         }
         return 0;
     }
@@ -97,7 +97,7 @@ public final class QueueRetention implements RetentionHolds, Component {
         return settings.has(TopicSettings.MOLDAU_RESTORE_FROM.key()) && !configs.delayingGroups().isEmpty();
     }
 
-    private void ask(Partition partition, Check check, String group) {
+    private void requestProgress(Partition partition, Check check, String group) {
         var key = new SharePartitionKey(group, partition.topicId(), partition.name().partition());
         states.ask(new StateQuestion.Summarize(key), Requester.on(shard.loop(), job), progress -> {
             if (checks.get(partition) != check) return;

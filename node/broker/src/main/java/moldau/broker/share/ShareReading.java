@@ -220,7 +220,7 @@ public final class ShareReading {
         ShareLoop.on(visit.loop, () -> {
             for (Row row : visit.rows) {
                 try {
-                    look(visit.partitions, row, takes);
+                    readPartition(visit.partitions, row, takes);
                 } catch (RuntimeException | Error bug) {
                     failed(row, bug);
                 }
@@ -235,7 +235,7 @@ public final class ShareReading {
         (row.share != null ? row.share : requester).failed(bug);
     }
 
-    private void look(SharePartitions partitions, Row row, boolean takes) {
+    private void readPartition(SharePartitions partitions, Row row, boolean takes) {
         if (row.share != null) row.share.leave(sleeper);
         short error = partitions.check(row.key);
         row.objection = error != Errors.NONE ? new Objection(error, null)
@@ -286,7 +286,7 @@ public final class ShareReading {
         boolean hasAnswer = hasNothingToRead || recordsLeft < wish.demand().recordsMax()
                 || rows.stream().anyMatch(row -> row.objection != null);
         if (hasAnswer || ending == Ending.ABANDONED || isTimeUp && took) finish();
-        else if (wasWoken || wantsMore || isTimeUp) home.insist(requester.task(this::news));
+        else if (wasWoken || wantsMore || isTimeUp) home.insist(requester.task(this::onWakeup));
         else if (lacksMemory) retryLater();
     }
 
@@ -294,23 +294,23 @@ public final class ShareReading {
         if (memoryRetry != null) return;
         memoryRetry = home.at(clock.nanosIn(MEMORY_RETRY_MS), requester.task(() -> {
             memoryRetry = null;
-            news();
+            onWakeup();
         }));
     }
 
     /// Schedules another round. It is deferred, because this may be called on any loop, and during an append.
     private void woken() {
-        home.insist(requester.task(this::news));
+        home.insist(requester.task(this::onWakeup));
     }
 
-    private void news() {
+    private void onWakeup() {
         if (state == State.WAITING) round();
         else if (state == State.READING) enter(State.READING_WOKEN);
     }
 
     private void timeUp() {
         if (ending == Ending.ON_RECORDS) ending = Ending.AFTER_DEADLINE;
-        news();
+        onWakeup();
     }
 
     /// The member has gone.

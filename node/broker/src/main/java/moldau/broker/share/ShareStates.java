@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class ShareStates implements Component {
     private static final Logger LOG = LoggerFactory.getLogger(ShareStates.class);
     /// The time limit for retries. It is below the 30 seconds for which clients wait for a response.
-    private static final long PATIENCE_MS = 20_000;
+    private static final long RETRY_TIMEOUT_MS = 20_000;
     private static final long PAUSE_MS_MIN = 20;
     private static final long PAUSE_MS_MAX = 1_000;
 
@@ -51,27 +51,29 @@ public final class ShareStates implements Component {
 
     /// Sends a request, and retries it after retriable errors until the time limit.
     public void ask(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
-        ask(question, requester, answer, shard.clock().nowMs() + PATIENCE_MS, PAUSE_MS_MIN);
+        sendWithRetries(question, requester, answer, shard.clock().nowMs() + RETRY_TIMEOUT_MS, PAUSE_MS_MIN);
     }
 
-    private void ask(
+    private void sendWithRetries(
             StateQuestion question, Requester requester, Consumer<StateAnswer> answer, long untilMs, long pauseMs) {
-        askOnce(question, requester, it -> {
+        sendOnce(question, requester, it -> {
             if (isStopped) return;
             boolean mayPass = isUnavailable(it.error()) || it.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
                     && shard.image().topic(question.key().topicId()) != null;
             if (!mayPass || shard.clock().nowMs() + pauseMs >= untilMs) {
-                if (mayPass) complain(it);
+                if (mayPass) warnUnavailable(it);
                 answer.accept(it);
                 return;
             }
             shard.loop().at(shard.clock().nanosIn(pauseMs), requester.task(() -> {
-                if (!isStopped) ask(question, requester, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
+                if (!isStopped) {
+                    sendWithRetries(question, requester, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
+                }
             }));
         });
     }
 
-    private void complain(StateAnswer last) {
+    private void warnUnavailable(StateAnswer last) {
         if (!troubles.isDue("unavailable")) return;
         LOG.warn("Share groups wait for {}: {}", CoordinatorTopics.SHARES,
                 shard.image().topic(CoordinatorTopics.SHARES) != null ? Errors.message(last.error())
@@ -85,7 +87,7 @@ public final class ShareStates implements Component {
                 || error == Errors.NOT_COORDINATOR;
     }
 
-    private void askOnce(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
+    private void sendOnce(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
         if (topic == null) createTopic.run();
         int leader = topic == null ? -1 : topic.partition(partitionOf(question, topic)).leader();

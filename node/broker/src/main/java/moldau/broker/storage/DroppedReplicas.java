@@ -39,7 +39,7 @@ final class DroppedReplicas implements Shard.Drops {
     /// A replica is opened again so many times in a row. One that then serves for `RECOVERED_MS` starts from 0.
     static final int REOPENINGS_MAX = 3;
     static final long RECOVERED_MS = 600_000;
-    private static final long LOOK_MS = 100;
+    private static final long CHECK_INTERVAL_MS = 100;
 
     private final int nodeId;
     private final Shard shard;
@@ -152,18 +152,18 @@ final class DroppedReplicas implements Shard.Drops {
                     replica.backoff.failures());
         } else {
             replica.phase = Phase.WAITING;
-            lookIn(pauseMs, replica);
+            scheduleReopen(pauseMs, replica);
         }
         shard.loop().atTurnEnd(() -> {
             if (has(topicId, name.partition())) listener.dropped(topicId, name.partition());
         });
     }
 
-    private void lookIn(long ms, Replica replica) {
+    private void scheduleReopen(long ms, Replica replica) {
         shard.loop().at(shard.clock().nanosIn(ms), () -> {
             if (isStopped || replica.phase != Phase.WAITING || opener.isOffline(replica.directory)) return;
             if (!mayReopen(replica)) {
-                lookIn(LOOK_MS, replica);
+                scheduleReopen(CHECK_INTERVAL_MS, replica);
                 return;
             }
             replica.phase = Phase.OPENING;
@@ -214,7 +214,7 @@ final class DroppedReplicas implements Shard.Drops {
         shard.work().run(null, () -> opener.kept().dispose(replica.directory, replica.name, replica.topicId, isKept),
                 shard.loop(), failure -> {
                     if (LogMoves.isFull(failure)) {
-                        shard.loop().at(shard.clock().nanosIn(LOOK_MS), () -> dispose(replica, isKept));
+                        shard.loop().at(shard.clock().nanosIn(CHECK_INTERVAL_MS), () -> dispose(replica, isKept));
                     } else if (failure != null) {
                         shard.broken(replica.directory.disk().dir(), failure);
                     }

@@ -159,7 +159,7 @@ public final class KeptLogs {
     }
 
     /// Whether the search for stray logs at startup has finished. It may block on this object's lock.
-    public synchronized boolean hasJudgedFoundLogs() {
+    public synchronized boolean hasFinishedStraySearch() {
         return opening == null;
     }
 

@@ -55,21 +55,21 @@ final class CatalogPost {
     }
 
     /// Asks the reader to create the metadata topic.
-    void wishForTopic() {
+    void requestTopicCreation() {
         isTopicWanted.set(true);
     }
 
     /// Whether a loop has asked for the topic's creation since the previous call.
-    boolean takeWishForTopic() {
+    boolean takeTopicCreationRequest() {
         return isTopicWanted.getAndSet(false);
     }
 
     /// Asks the reader to read all partitions from the beginning again.
-    void wishToBeginAgain() {
+    void requestReread() {
         isBeginningWanted.set(true);
     }
 
-    boolean takeWishToBeginAgain() {
+    boolean takeRereadRequest() {
         return isBeginningWanted.getAndSet(false);
     }
 

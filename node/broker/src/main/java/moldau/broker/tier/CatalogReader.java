@@ -61,7 +61,7 @@ final class CatalogReader {
     private final Map<Integer, Feed> feeds = new TreeMap<>();
 
     /// Leaders to which a fetch is under way.
-    private final Set<Integer> asked = new HashSet<>();
+    private final Set<Integer> leadersInFlight = new HashSet<>();
     private Uuid topicId = Uuid.ZERO;
     private boolean isCreating;
 
@@ -83,7 +83,7 @@ final class CatalogReader {
         this.troubles = new Seldom(shard.clock());
         this.job = new GuardedJob(shard, "reading of " + NAME, () -> {
             feeds.clear();
-            asked.clear();
+            leadersInFlight.clear();
             isCreating = false;
         }, () -> {});
     }
@@ -105,9 +105,9 @@ final class CatalogReader {
     }
 
     private void fetchAll() {
-        if (post.takeWishToBeginAgain()) feeds.clear();
+        if (post.takeRereadRequest()) feeds.clear();
         TopicImage topic = topic();
-        boolean isWanted = post.takeWishForTopic();
+        boolean isWanted = post.takeTopicCreationRequest();
         if (topic == null) {
             if (isWanted && !isCreating) create();
             return;
@@ -158,7 +158,7 @@ final class CatalogReader {
 
     private void fetch(int leader) {
         TopicImage topic = topic();
-        if (topic == null || asked.contains(leader) || post.isBehind()) return;
+        if (topic == null || leadersInFlight.contains(leader) || post.isBehind()) return;
         var rows = new ArrayList<FetchRequest.Partition>();
         var of = new HashMap<Integer, Feed>();
         feeds.forEach((index, feed) -> {
@@ -168,14 +168,14 @@ final class CatalogReader {
                     .withCurrentLeaderEpoch(topic.partition(index).leaderEpoch()).withPartitionMaxBytes(FETCH_BYTES));
         });
         if (rows.isEmpty()) return;
-        asked.add(leader);
+        leadersInFlight.add(leader);
         boolean mayWait = of.values().stream().allMatch(each -> each.isCaughtUp);
         var request = FetchRequest.DEFAULT.withMaxWaitMs(mayWait ? WAIT_MS : 0).withMinBytes(1)
                 .withMaxBytes(FETCH_BYTES).withTopics(List.of(FetchRequest.Topic.DEFAULT.withTopic(NAME)
                         .withTopicId(topic.id()).withPartitions(rows)));
         ways.fetching.ask(leader, request, job.callback(response -> {
             boolean isWell = response instanceof FetchResponse it && it.errorCode() == Errors.NONE && take(it, of);
-            asked.remove(leader);
+            leadersInFlight.remove(leader);
             if (response == null) warn("read", "broker " + leader + " does not answer on its inter-broker listener");
             if (isWell) fetch(leader);
         }));

@@ -78,7 +78,7 @@ final class CatalogTopic {
         this.tier = tier;
         this.brokers = brokers;
         this.troubles = new Seldom(shard.clock());
-        this.job = new GuardedJob(shard, "remote log metadata", this::forget, tier.catalogPost::wishToBeginAgain);
+        this.job = new GuardedJob(shard, "remote log metadata", this::forget, tier.catalogPost::requestReread);
         tier.catalogPost.deliverTo(shard.loop(), job.callback(this::take));
     }
 
@@ -130,7 +130,7 @@ final class CatalogTopic {
     /// @return null until the reader has caught up with the metadata partition
     TierCatalog catalog(TieredId of) {
         TopicImage topic = topic();
-        if (topic == null) tier.catalogPost.wishForTopic();
+        if (topic == null) tier.catalogPost.requestTopicCreation();
         return topic == null ? null : catalog(topic, of.metadataPartition(topic.partitionCount()));
     }
 

@@ -62,10 +62,10 @@ final class DeletedTopics {
     }
 
     void tick() {
-        if (!job.isPaused()) job.run(this::look);
+        if (!job.isPaused()) job.run(this::checkForDeletions);
     }
 
-    private void look() {
+    private void checkForDeletions() {
         if (!all.assigned.isRegistered()) return;
         if (all.shard.image().nextProducerId() > barrierId) endDoubts();
         long nowMs = all.shard.clock().nowMs();

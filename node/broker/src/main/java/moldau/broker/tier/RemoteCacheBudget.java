@@ -4,7 +4,7 @@ package moldau.broker.tier;
 /// readers wait on several loops, the loop that holds least comes first. For all threads.
 final class RemoteCacheBudget {
     /// A loop that was refused asks again at each tick. When it has not asked for so long, its readers have gone.
-    static final long WISH_KEPT_MS = 300;
+    static final long DEMAND_EXPIRY_MS = 300;
 
     private final long bytesMax;
     private final int runBytes;
@@ -39,7 +39,7 @@ final class RemoteCacheBudget {
         }
         boolean fits = bytes + (1L + before) * runBytes <= (isAhead ? bytesMax / 2 : bytesMax)
                 || bytes == 0 && before == 0;
-        if (!isAhead) mine.waitsUntilMs = fits ? Long.MIN_VALUE : nowMs + WISH_KEPT_MS;
+        if (!isAhead) mine.waitsUntilMs = fits ? Long.MIN_VALUE : nowMs + DEMAND_EXPIRY_MS;
         if (fits) add(loop, runBytes);
         return fits;
     }

@@ -45,7 +45,7 @@ final class TierMeters {
 
     /// A leader partition's size in remote storage, and its backlogs of uploads and deletions.
     record Holdings(String topic, long bytes, int segments, LogTier.Backlog toCopy, LogTier.Backlog toDelete) {
-        private void tell(Readings to, String... tags) {
+        private void reportGauges(Readings to, String... tags) {
             to.value(BYTES, bytes, tags);
             to.value(SEGMENTS, segments, tags);
             to.value(COPY_LAG, toCopy.bytes(), tags);
@@ -77,16 +77,16 @@ final class TierMeters {
         var topics = new TreeMap<String, long[]>();
         ofTopics.forEach((topic, counts) -> topics.put(topic, counts.clone()));
         return to -> {
-            tell(to, totals);
-            topics.forEach((topic, counts) -> tell(to, counts, "topic", topic));
+            reportCounts(to, totals);
+            topics.forEach((topic, counts) -> reportCounts(to, counts, "topic", topic));
             for (Holdings each : holdings) {
-                each.tell(to);
-                each.tell(to, "topic", each.topic);
+                each.reportGauges(to);
+                each.reportGauges(to, "topic", each.topic);
             }
         };
     }
 
-    private static void tell(Readings to, long[] counts, String... tags) {
+    private static void reportCounts(Readings to, long[] counts, String... tags) {
         for (int i = 0; i < counts.length; i++) to.count(METERS.get(i), counts[i], tags);
     }
 }

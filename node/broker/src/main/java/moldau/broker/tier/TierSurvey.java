@@ -60,7 +60,7 @@ final class TierSurvey {
                 return;
             }
             adopt(inherited, found);
-            tell(found, 0, isTold -> {
+            writeSegmentMetadata(found, 0, isTold -> {
                 if (isTold && isEmpty) begin(done);
                 else done.accept(isTold);
             });
@@ -91,7 +91,7 @@ final class TierSurvey {
                 .toList();
     }
 
-    private void tell(List<RemoteSegment> found, int from, Consumer<Boolean> done) {
+    private void writeSegmentMetadata(List<RemoteSegment> found, int from, Consumer<Boolean> done) {
         if (from >= found.size() || !isCurrent.getAsBoolean()) {
             if (from > 0) LOG.info("Found {} segments of {} in the object store that were missing from the remote log"
                     + " metadata", found.size(),
@@ -105,7 +105,7 @@ final class TierSurvey {
             records.add(all.steps.says(each, RemoteSegment.State.COPIED));
         }
         all.topic.write(tiered.id, records, tiered.job, isSaid -> {
-            if (isSaid) tell(found, from + SEGMENTS_MAX, done);
+            if (isSaid) writeSegmentMetadata(found, from + SEGMENTS_MAX, done);
             else done.accept(false);
         });
     }

@@ -98,7 +98,7 @@ public final class StrayCleanup implements Component {
                 if (partition == null || !isWhole(partition) || silent.contains(partition.leader())) continue;
                 brokers.ask(partition.leader(), question(stray.log(), partition), answer -> {
                     if (answer == null) silent.add(partition.leader());
-                    else judge(stray, (OffsetForLeaderEpochResponse) answer);
+                    else handleEpochEnd(stray, (OffsetForLeaderEpochResponse) answer);
                     next();
                 });
                 return;
@@ -114,7 +114,7 @@ public final class StrayCleanup implements Component {
         }
 
         /// The leader refuses the question if this broker's metadata names an old leader epoch.
-        private void judge(Found stray, OffsetForLeaderEpochResponse answer) {
+        private void handleEpochEnd(Found stray, OffsetForLeaderEpochResponse answer) {
             answer.topics().stream().flatMap(each -> each.partitions().stream()).findFirst()
                     .filter(each -> each.errorCode() == Errors.NONE).ifPresent(each -> {
                         var ofLeader = new EpochEnd(each.leaderEpoch(), each.endOffset());

@@ -48,7 +48,7 @@ class RemoteCacheBudgetTest {
         assertFalse(room.take(1, false, 0));
         room.add(0, -RUN);
 
-        assertTrue(room.take(0, false, RemoteCacheBudget.WISH_KEPT_MS + 1));
+        assertTrue(room.take(0, false, RemoteCacheBudget.DEMAND_EXPIRY_MS + 1));
     }
 
     @Test

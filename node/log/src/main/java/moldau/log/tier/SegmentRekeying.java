@@ -69,7 +69,7 @@ public final class SegmentRekeying {
                 problems.accept(key + ": " + e.getMessage());
             }
         }
-        if (!isDryRun && !written.isEmpty()) tidy(folder, written);
+        if (!isDryRun && !written.isEmpty()) removeLeftovers(folder, written);
         return outcomes;
     }
 
@@ -97,7 +97,7 @@ public final class SegmentRekeying {
     }
 
     /// Removes the manifests of segments that a broker has deleted meanwhile, and what a killed run has left.
-    private void tidy(String folder, List<String> written) {
+    private void removeLeftovers(String folder, List<String> written) {
         Set<String> listed = Set.copyOf(store.list(folder));
         written.stream().filter(key -> !SegmentObjects.hasData(key, listed)).forEach(store::delete);
         store.listUnfinished(folder).stream().filter(key -> key.contains(SegmentObjects.MANIFEST + "."))

@@ -99,7 +99,7 @@ public final class CopySurvey {
     public CopySurvey(SlowBrokers slow, long nowMs) {
         this.slow = slow;
         this.nowMs = nowMs;
-        this.allFollowers = new Tally(slow.patienceForAllFollowersMs());
+        this.allFollowers = new Tally(slow.timeoutForAllFollowersMs());
     }
 
     long nowMs() {

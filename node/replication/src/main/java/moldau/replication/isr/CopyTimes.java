@@ -46,8 +46,8 @@ public final class CopyTimes {
             isTiming |= each.time.isRunning();
         }
         for (Progress each : leading.progress()) compare(each, survey);
-        lookAtLeader(survey);
-        lookAtLoad(survey);
+        checkLeader(survey);
+        checkLoad(survey);
         return isTiming;
     }
 
@@ -70,14 +70,14 @@ public final class CopyTimes {
         CopyTime time = replica.time;
         CopySurvey.Tally tally = survey.of(replica.id);
         if (time.hasFinishedInTime()) tally.inTime(time.tookMs());
-        if (time.waitedMs() > Math.max(patienceMs(replica, tally), Slowness.FAR_TIMES * peerMs)) {
+        if (time.waitedMs() > Math.max(timeoutMs(replica, tally), Slowness.FAR_TIMES * peerMs)) {
             time.late(survey.nowMs());
             tally.late(time.waitedMs());
             if (replica.counts) tally.heldUp(new CopySurvey.Holdup(time.waitedMs(), peerMs));
         }
     }
 
-    private void lookAtLeader(CopySurvey survey) {
+    private void checkLeader(CopySurvey survey) {
         CopySurvey.Tally tally = survey.ofAllFollowers();
         long nowMs = survey.nowMs();
         long leastMs = Long.MAX_VALUE;
@@ -87,7 +87,7 @@ public final class CopyTimes {
             CopyTime time = each.time;
             if (time.hasFinishedInTime() && time.tookMs() <= tally.patienceMs()) survey.served(each.id, time.tookMs());
             long silentMs = nowMs - Math.max(each.fetchedMs(), survey.receivesUntilMs(each.id));
-            if (Math.min(time.waitedMs(), silentMs) > patienceMs(each, tally)) time.silentMs = nowMs;
+            if (Math.min(time.waitedMs(), silentMs) > timeoutMs(each, tally)) time.silentMs = nowMs;
             // Late fetches of different followers do not arrive at the same moment.
             areAllSilent &= time.isRunning() && nowMs - time.silentMs <= tally.patienceMs();
             leastMs = Math.min(leastMs, time.paceMs());
@@ -97,7 +97,7 @@ public final class CopyTimes {
     }
 
     /// One slow broker cannot make the quickest of several followers late, but the load can.
-    private void lookAtLoad(CopySurvey survey) {
+    private void checkLoad(CopySurvey survey) {
         int followers = 0;
         long leastMs = Long.MAX_VALUE;
         for (Progress each : leading.progress()) {
@@ -110,7 +110,7 @@ public final class CopyTimes {
         else survey.ofLoad().inTime(0);
     }
 
-    private long patienceMs(Progress replica, CopySurvey.Tally tally) {
+    private long timeoutMs(Progress replica, CopySurvey.Tally tally) {
         boolean isNewcomer = replica.id != leading.replicas().self() && replica.endOffset == Leading.UNKNOWN;
         return tally.patienceMs() * (isNewcomer ? NEWCOMER_TIMES : 1);
     }

@@ -41,7 +41,7 @@ public final class SlowBrokers {
     private final Map<Integer, Probation> probations = new TreeMap<>();
     private final Map<Integer, Long> receivingUntilMs = new ConcurrentHashMap<>();
     /// The followers that [Cluster#mayLeaveEarly].
-    private final Set<Integer> judged = new TreeSet<>();
+    private final Set<Integer> removableFollowers = new TreeSet<>();
     /// How slowly this leader serves its followers. There is no peer to compare with, so the baseline starts high and
     /// falls only with fast writes.
     private final Slowness serving = new Slowness(Slowness.LATE_MS_MIN);
@@ -111,7 +111,7 @@ public final class SlowBrokers {
         return slowness(broker).patienceMs() + limits.holdMs();
     }
 
-    synchronized long patienceForAllFollowersMs() {
+    synchronized long timeoutForAllFollowersMs() {
         return serving.patienceMs() + limits.holdMs();
     }
 
@@ -131,10 +131,10 @@ public final class SlowBrokers {
         }
         for (int each : survey.brokers().keySet()) {
             if (each == limits.self() || !cluster.mayLeaveEarly(each)) {
-                judged.remove(each);
+                removableFollowers.remove(each);
                 continue;
             }
-            judged.add(each);
+            removableFollowers.add(each);
             boolean isNew = slowness(each).isSlow(nowMs) && !suspects.contains(each);
             if (isNew && cluster.areFew(ailing(cluster, nowMs))) changes.add(suspect(each, nowMs));
         }
@@ -213,7 +213,7 @@ public final class SlowBrokers {
         Slowness slowness = slowness(broker);
         long healthyMs = nowMs - Math.max(lateMs, slowness.widelyAilingMs());
         if (suspects.contains(broker)) return healthyMs < probations.get(broker).lastsMs;
-        return judged.contains(broker) && slowness.isAiling(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
+        return removableFollowers.contains(broker) && slowness.isAiling(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
     }
 
     /// Whether this broker's writes have been late for a while at all followers, for whatever reason. The complaint of

@@ -68,7 +68,7 @@ final class AuditLog implements Audit {
     private long written;
     private long lost;
     /// The number of lost entries that no `EntriesLost` entry has reported yet.
-    private long untold;
+    private long unreportedLosses;
     private long lostMs;
     private boolean hasLostChange;
     private String failure;
@@ -142,7 +142,7 @@ final class AuditLog implements Audit {
 
     private void lose(TimedEntry timed) {
         lost += timed.count();
-        untold += timed.count();
+        unreportedLosses += timed.count();
         lostMs = clock.nowMs();
         hasLostChange |= isChange(timed.entry());
     }
@@ -221,16 +221,17 @@ final class AuditLog implements Audit {
 
     private synchronized List<TimedEntry> next() {
         repeats.due(clock.nowMs()).forEach(this::offer);
-        if (untold > 0 && failure == null && queuedBytes < OTHERS_BYTES_MAX / 2) tellLosses();
+        if (unreportedLosses > 0 && failure == null && queuedBytes < OTHERS_BYTES_MAX / 2) reportLosses();
         var batch = new ArrayList<TimedEntry>();
         for (var all = queue.iterator(); all.hasNext() && batch.size() < BATCH_ENTRIES_MAX;) batch.add(all.next());
         writingSinceMs = batch.isEmpty() ? IDLE : clock.nowMs();
         return batch;
     }
 
-    private void tellLosses() {
-        add(own(Activity.ACCESS, LOST, ITSELF.with("entries", untold), Outcome.failure("the queue was full")));
-        untold = 0;
+    private void reportLosses() {
+        add(own(Activity.ACCESS, LOST, ITSELF.with("entries", unreportedLosses),
+                Outcome.failure("the queue was full")));
+        unreportedLosses = 0;
         hasLostChange = false;
     }
 
@@ -257,7 +258,7 @@ final class AuditLog implements Audit {
             if (isClosed) return;
             isClosed = true;
             repeats.drain().forEach(this::offer);
-            if (untold > 0) tellLosses();
+            if (unreportedLosses > 0) reportLosses();
             add(own(Activity.STOP, "Stop", ITSELF, Outcome.SUCCESS));
         }
         LockSupport.unpark(writer);

@@ -87,7 +87,7 @@ final class Repeats {
     /// @return whether the entry is to be written by itself
     boolean admits(TimedEntry timed) {
         AuditEntry it = timed.entry();
-        if (isOfStranger(it)) return admitsStranger(timed);
+        if (isUnauthenticatedDenial(it)) return admitsUnauthenticated(timed);
         if (COMMITS.contains(it.operation())) {
             return commits.admits(List.of(it.actor(), it.operation(), it.resource().name(),
                     it.resource().details().getOrDefault("topic", ""), it.outcome()), timed);
@@ -101,12 +101,12 @@ final class Repeats {
         return (who.service().equals(REST_PROXY) ? restCalls : connections).admits(kind, timed);
     }
 
-    private static boolean isOfStranger(AuditEntry it) {
+    private static boolean isUnauthenticatedDenial(AuditEntry it) {
         return it.outcome().status() == Outcome.Status.DENIED
                 && (it.activity() == Activity.LOGIN || it.actor().principal().isEmpty());
     }
 
-    private boolean admitsStranger(TimedEntry timed) {
+    private boolean admitsUnauthenticated(TimedEntry timed) {
         AuditEntry it = timed.entry();
         String address = it.actor().address();
         if (failures.seen.containsKey(it)) return failures.admits(it, timed);

@@ -50,8 +50,8 @@ public final class BackupSchedule implements AutoCloseable {
             "Time since the newest complete backup began; absent if there is none");
     private static final Metric BYTES = Metric.gauge(DOMAIN, TYPE, "SizeBytes", "Size of the newest complete backup");
     private static final Metric FAILURES = Metric.total(DOMAIN, TYPE, "Failures", "Scheduled backups that failed");
-    private static final long LOOK_MS_MAX = 60_000;
-    private static final long FIRST_LOOK_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS_MAX = 60_000;
+    private static final long FIRST_CHECK_MS = 1_000;
     private static final int SHOWN_MAX = 50;
     private static final int THREADS = 2;
 
@@ -61,13 +61,13 @@ public final class BackupSchedule implements AutoCloseable {
     private final long intervalMs;
     private final Node node;
     private final NodeConnection cluster;
-    private final Periodic looks;
+    private final Periodic checks;
     private final long sinceMs = System.currentTimeMillis();
     private volatile List<Manifest.Summary> newest = List.of();
     private volatile String failure;
     private volatile long failureCount;
     private volatile boolean isRunning;
-    private boolean hasLooked;
+    private boolean hasChecked;
     /// A bucket's client stays open between looks, because opening it may cost a request for credentials. It is null
     /// before the first look, and after a failure.
     private volatile BackupStore store;
@@ -96,8 +96,9 @@ public final class BackupSchedule implements AutoCloseable {
         this.location = settings.get(BrokerSettings.MOLDAU_BACKUP_TO);
         this.intervalMs = settings.get(BrokerSettings.MOLDAU_BACKUP_INTERVAL_MS);
         var guard = new JobGuard("backup", node.containment()).expecting(BackupSchedule::isExpected, Long.MAX_VALUE);
-        this.looks = new Periodic(
-                guard, () -> hasLooked ? Math.min(LOOK_MS_MAX, intervalMs / 4) : FIRST_LOOK_MS, this::look);
+        this.checks = new Periodic(
+                guard, () -> hasChecked ? Math.min(CHECK_INTERVAL_MS_MAX, intervalMs / 4) : FIRST_CHECK_MS,
+                this::backUpIfDue);
     }
 
     /// Validates the backup settings before the node starts.
@@ -111,13 +112,13 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     public BackupSchedule start() {
-        looks.start();
+        checks.start();
         return this;
     }
 
-    private void look() {
+    private void backUpIfDue() {
         if (!node.ready().isDone()) return;
-        hasLooked = true;
+        hasChecked = true;
         try {
             openStore();
             list();
@@ -127,7 +128,7 @@ public final class BackupSchedule implements AutoCloseable {
             }
             failure = null;
         } catch (RuntimeException | Error e) {
-            if (!looks.isClosed()) failed(e);
+            if (!checks.isClosed()) failed(e);
             closeStore();
             throw e;
         }
@@ -254,7 +255,7 @@ public final class BackupSchedule implements AutoCloseable {
     /// A backup that is running is given up.
     @Override
     public void close() {
-        looks.close();
+        checks.close();
         closeStore();
     }
 }

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
 final class ClusterObserver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterObserver.class);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
-    private static final long PATIENCE_MS = 5_000;
+    private static final long QUERY_TIMEOUT_MS = 5_000;
 
     private record Answers(Fares groups, List<DiskRoom> disks) {
         static final Answers NONE = new Answers(Fares.UNKNOWN, List.of());
@@ -51,7 +51,7 @@ final class ClusterObserver implements AutoCloseable {
     private final JobGuard guard;
     private final GroupSurvey survey;
     private final List<String> directories;
-    private CompletableFuture<Answers> asked = CompletableFuture.completedFuture(Answers.NONE);
+    private CompletableFuture<Answers> latestQuery = CompletableFuture.completedFuture(Answers.NONE);
 
     ClusterObserver(NodeSettings settings, NodeConnection cluster, Containment containment) {
         this.settings = settings;
@@ -65,7 +65,7 @@ final class ClusterObserver implements AutoCloseable {
 
     Observation look(long atMs, Vitals.Glance glance) {
         ClusterImage image = settings.isBroker() ? glance.image() : null;
-        Answers answers = image == null ? Answers.NONE : ask(image);
+        Answers answers = image == null ? Answers.NONE : queryBrokers(image);
         var disks = new ArrayList<>(ownDisks());
         disks.addAll(answers.disks);
         return new Observation(atMs, image == null ? ClusterImage.NO_BROKER : image.brokerInCharge(),
@@ -73,12 +73,12 @@ final class ClusterObserver implements AutoCloseable {
                 glance.queues(), glance.mirrors());
     }
 
-    private Answers ask(ClusterImage image) {
+    private Answers queryBrokers(ClusterImage image) {
         var brokers = new ArrayList<Integer>();
         for (var each : image.brokers()) if (!each.getValue().fenced()) brokers.add(each.getKey());
         var offsets = image.topic(OFFSETS_TOPIC);
         if (offsets == null && brokers.size() <= 1) return new Answers(Fares.NONE, List.of());
-        if (!asked.isDone()) return Answers.NONE;
+        if (!latestQuery.isDone()) return Answers.NONE;
         var answers = new CompletableFuture<Answers>();
         Thread.ofVirtual().name("lookout").start(() -> {
             try {
@@ -88,9 +88,9 @@ final class ClusterObserver implements AutoCloseable {
                 answers.complete(Answers.NONE);
             }
         });
-        asked = answers;
+        latestQuery = answers;
         try {
-            return answers.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+            return answers.get(QUERY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException _) {
             return Answers.NONE;
         } catch (InterruptedException _) {

@@ -46,7 +46,7 @@ public final class NodeBalancer implements AutoCloseable {
     private static final int PAUSE_FACTOR = 20;
     private static final int PAUSE_FACTOR_BUSY = 3;
     private static final long VIEWED_MS = 30_000;
-    private static final long PATIENCE_MS = 120_000;
+    private static final long WAIT_MS_MAX = 120_000;
     private static final long FAILING_MS = 60_000;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -140,7 +140,7 @@ public final class NodeBalancer implements AutoCloseable {
         if (balancer.isBusy() && isInCharge) return PAUSE_FACTOR_BUSY * cost.ms();
         if (isViewed) return Math.max(status == null ? 0 : SURVEY_MS_FOR_CONSOLE, PAUSE_FACTOR_BUSY * cost.ms());
         long usualMs = policy.mode() == BalancePolicy.Mode.ACT || hasLeftovers ? SURVEY_MS : SURVEY_MS_FOR_ADVICE;
-        return Math.max(Math.min(usualMs, policy.delayMs()), Math.min(PATIENCE_MS, PAUSE_FACTOR * cost.ms()));
+        return Math.max(Math.min(usualMs, policy.delayMs()), Math.min(WAIT_MS_MAX, PAUSE_FACTOR * cost.ms()));
     }
 
     private void survey(BalancePolicy policy) {
@@ -172,7 +172,7 @@ public final class NodeBalancer implements AutoCloseable {
 
     private <T> T await(CompletableFuture<T> answer) {
         Links links = clientAdmin.links();
-        return links.await(answer, links.nowMs() + PATIENCE_MS);
+        return links.await(answer, links.nowMs() + WAIT_MS_MAX);
     }
 
     /// An election or a restart interrupts a survey now and then, so only a lasting failure is reported.

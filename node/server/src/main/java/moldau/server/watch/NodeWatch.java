@@ -65,7 +65,7 @@ public final class NodeWatch implements AutoCloseable {
     private final List<NoticeSender> posts = new ArrayList<>();
     /// Null unless the webhook is Alertmanager's API.
     private final NoticeSender alertmanager;
-    private final Periodic looks;
+    private final Periodic checks;
     /// Warnings go on while the history fails, and the other way round.
     private final JobGuard warningsGuard;
     private final JobGuard historyGuard;
@@ -91,7 +91,7 @@ public final class NodeWatch implements AutoCloseable {
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
         this.balancer = new NodeBalancer(node, cluster);
-        this.looks = new Periodic(new JobGuard("watch", node.containment()), NodeWatch::untilNextLookMs, () -> {
+        this.checks = new Periodic(new JobGuard("watch", node.containment()), NodeWatch::untilNextCheckMs, () -> {
             if (node.ready().isDone()) look(System.currentTimeMillis());
         });
         this.warningsGuard = new JobGuard("warnings", node.containment());
@@ -128,21 +128,21 @@ public final class NodeWatch implements AutoCloseable {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
                 || !all.get(BrokerSettings.MOLDAU_METRICS_LISTENERS).isEmpty();
-        if (isAsked || !posts.isEmpty() || alertmanager != null) looks.start();
+        if (isAsked || !posts.isEmpty() || alertmanager != null) checks.start();
         balancer.start();
         return this;
     }
 
     /// Returns the time until just after the current history interval ends. The margin allows for a timer that fires
     /// early.
-    private static long untilNextLookMs() {
+    private static long untilNextCheckMs() {
         return NodeHistory.STEP_MS - System.currentTimeMillis() % NodeHistory.STEP_MS + 50;
     }
 
     void look(long nowMs) {
         Vitals.Glance glance = node.vitals().glance();
         Observation found = observer.look(nowMs, glance);
-        if (looks.isClosed()) return;
+        if (checks.isClosed()) return;
         warningsGuard.attempt(() -> {
             warn(found);
             saveWarnings();
@@ -233,7 +233,7 @@ public final class NodeWatch implements AutoCloseable {
     @Override
     public void close() {
         observer.close();
-        looks.close();
+        checks.close();
         balancer.close();
         posts.forEach(NoticeSender::close);
         if (alertmanager != null) alertmanager.close();

@@ -26,7 +26,7 @@ final class NoticeSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NoticeSender.class);
     /// The queue's capacity. When it is full, the oldest notices are dropped.
     private static final int WAITING_MAX = 1_000;
-    private static final int PATIENCE_MS = 10_000;
+    private static final int TIMEOUT_MS = 10_000;
     private static final long PAUSE_FIRST_MS = 500;
     private static final long PAUSE_MAX_MS = 60_000;
 
@@ -63,8 +63,8 @@ final class NoticeSender implements AutoCloseable {
     private static void post(URI url, Letter letter) throws IOException {
         var http = (HttpURLConnection) url.toURL().openConnection();
         try {
-            http.setConnectTimeout(PATIENCE_MS);
-            http.setReadTimeout(PATIENCE_MS);
+            http.setConnectTimeout(TIMEOUT_MS);
+            http.setReadTimeout(TIMEOUT_MS);
             http.setInstanceFollowRedirects(false);
             http.setRequestProperty("Content-Type", "application/json");
             if (url.getUserInfo() != null) {

@@ -34,7 +34,7 @@ final class OpenWarnings {
 
     private final int node;
     private final Map<String, Tracked> tracked = new HashMap<>();
-    private final List<Notice> untold = new ArrayList<>();
+    private final List<Notice> unsent = new ArrayList<>();
     private int inCharge = ClusterImage.NO_BROKER;
 
     /// @param open the warnings that were active when the node last ran
@@ -47,7 +47,7 @@ final class OpenWarnings {
     List<Notice> next(Findings.Verdict verdict, int inChargeNow, long nowMs) {
         // If the broker in charge is unknown, the previous one keeps sending the cluster's warnings.
         if (inChargeNow != ClusterImage.NO_BROKER) inCharge = inChargeNow;
-        untold.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
+        unsent.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
         for (Tracked each : tracked.values()) each.holds = false;
         for (Warning found : verdict.found()) {
             Tracked it = tracked.computeIfAbsent(found.id(), _ -> new Tracked(found.since(nowMs), false, nowMs));
@@ -56,18 +56,18 @@ final class OpenWarnings {
             it.heldMs = nowMs;
             if (it.isOpen || nowMs - it.warning.sinceMs() < WarningRule.of(found.rule()).holdMs()) continue;
             it.isOpen = true;
-            untold.add(new Notice(it.warning, false, nowMs));
+            unsent.add(new Notice(it.warning, false, nowMs));
         }
         for (Tracked each : List.copyOf(tracked.values())) {
             if (each.holds) continue;
             if (verdict.isUnknown().test(each.warning)) each.heldMs = nowMs;
             else if (!each.isOpen || nowMs - each.heldMs >= CALM_MS) {
                 tracked.remove(each.warning.id());
-                if (each.isOpen) untold.add(new Notice(each.warning, true, nowMs));
+                if (each.isOpen) unsent.add(new Notice(each.warning, true, nowMs));
             }
         }
-        List<Notice> ours = untold.stream().filter(each -> isOurs(each.warning())).toList();
-        untold.removeIf(each -> isOurs(each.warning()));
+        List<Notice> ours = unsent.stream().filter(each -> isOurs(each.warning())).toList();
+        unsent.removeIf(each -> isOurs(each.warning()));
         return ours;
     }
 

@@ -35,7 +35,7 @@ public final class LogComparison {
     /// Shorter waits are part of every restart, and are not worth a warning.
     private static final long QUIET_MS = 3_000;
     private static final long PRUNE_MS = 10_000;
-    private static final int NOBODY = PartitionImage.NO_LEADER;
+    private static final int NO_BROKER = PartitionImage.NO_LEADER;
 
     private final Leases leases;
     private final Map<Key, Round> rounds = new HashMap<>();
@@ -96,7 +96,7 @@ public final class LogComparison {
             var election = new Election(scene, scene.image().topic(key.topicId), key.index);
             election.round.reports.put(request.brokerId(), new Report(request.brokerEpoch(), log));
             int leader = election.choose(listener);
-            if (leader != NOBODY) scene.elect(election.topic, key.index, leader, records);
+            if (leader != NO_BROKER) scene.elect(election.topic, key.index, leader, records);
         }
         return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
     }
@@ -148,7 +148,7 @@ public final class LogComparison {
             round = rounds.merge(new Key(topic.id(), index), new Round(partition.leaderEpoch(), nowMs),
                     (known, fresh) -> known.leaderEpoch == fresh.leaderEpoch ? known : fresh);
             electable = partition.replicas().where(id -> scene.image().isActive(id) && scene.isOnline(partition, id));
-            lastLeader = partition.lastKnownElr().size() == 1 ? partition.lastKnownElr().get(0) : NOBODY;
+            lastLeader = partition.lastKnownElr().size() == 1 ? partition.lastKnownElr().get(0) : NO_BROKER;
             isUnclean = scene.isUncleanElectionEnabled(topic.name());
             waitMs = scene.brokerConfig(WAIT_SETTING) instanceof String it ? Long.parseLong(it) : WAIT_MS_DEFAULT;
         }
@@ -180,17 +180,17 @@ public final class LogComparison {
             ReplicaLogs logs = logs();
             int best = logs.best(candidates(logs));
             Ids required = required(logs);
-            if (best == NOBODY || !required.isEmpty()) {
+            if (best == NO_BROKER || !required.isEmpty()) {
                 round.blockedMs = nowMs;
                 if (!required.isEmpty() && nowMs - round.begunMs >= QUIET_MS) listener.waits(name, required, -1);
-                return NOBODY;
+                return NO_BROKER;
             }
             Ids missing = partition.replicas().where(each -> !logs.has(each) || logs.compare(each, best) > 0);
             long waitedMs = nowMs - round.blockedMs;
-            long remainingMs = Arrays.stream(missing.toArray()).mapToLong(this::patienceMs).max().orElse(0) - waitedMs;
+            long remainingMs = Arrays.stream(missing.toArray()).mapToLong(this::waitLimitMs).max().orElse(0) - waitedMs;
             if (remainingMs > 0) {
                 if (waitedMs >= QUIET_MS) listener.waits(name, missing, remainingMs);
-                return NOBODY;
+                return NO_BROKER;
             }
             listener.elects(name, best, missing, logs.describe(partition.replicas()));
             return best;
@@ -200,13 +200,13 @@ public final class LogComparison {
         private Ids required(ReplicaLogs logs) {
             if (isUnclean) return Ids.NONE;
             if (!partition.complete().isEmpty()) return partition.complete();
-            if (lastLeader == NOBODY) return partition.replicas();
+            if (lastLeader == NO_BROKER) return partition.replicas();
             boolean isLastLeaderBack = electable.has(lastLeader) && logs.has(lastLeader);
             boolean isSecondCopyHere = haveAllReported(logs) && scene.minIsr(topic.name()) > 1;
             return isLastLeaderBack || isSecondCopyHere ? Ids.NONE : Ids.of(lastLeader);
         }
 
-        private long patienceMs(int id) {
+        private long waitLimitMs(int id) {
             BrokerImage broker = scene.image().broker(id);
             if (broker == null) return 0;
             if (!isUnclean) return electable.has(id) ? RECOVERY_WAIT_TIMES * waitMs : waitMs;

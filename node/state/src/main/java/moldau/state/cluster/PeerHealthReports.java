@@ -16,7 +16,7 @@ import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 /// An observation is confirmed when two consecutive heartbeats carry it. The second was sent after the controller
 /// responded to the first, so a stale report that sat in a socket during a controller pause never counts.
 final class PeerHealthReports {
-    /// A new controller expects every broker's first heartbeat within Kafka's interval and a second more.
+    /// A new controller expects every broker's first heartbeat within Kafka's default heartbeat interval plus a second.
     private static final int FIRST_HEARTBEAT_MS = 3_000;
     private static final int OBSERVATIONS_MAX = 256;
     private static final int WITNESSES = 2;
@@ -28,9 +28,9 @@ final class PeerHealthReports {
     private record Report(
             long epoch, long heardMs, long dueMs, List<Observation> all, List<Observation> confirmed) {}
 
-    /// Why a broker is taken to have failed.
+    /// The reason why a broker is considered to have failed.
     ///
-    /// @param forMs how long it has been so
+    /// @param forMs how long the symptom has lasted
     record Evidence(Symptom symptom, String text, long forMs) {}
 
     /// @param isSuspect tests for suspected brokers, whose reports about others are ignored

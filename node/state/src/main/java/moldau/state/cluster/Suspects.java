@@ -41,7 +41,7 @@ final class Suspects {
     /// themselves as slow one after the other, each when the previous one is back.
     private static final long OVERLOAD_MS = 120_000;
     /// A leader's writes have been late for longer than this by the time that it reports itself as slow.
-    private static final long BEFORE_COMPLAINT_MS = 1_000;
+    private static final long LATE_BEFORE_REPORT_MS = 1_000;
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final PeerHealthReports reports = new PeerHealthReports(this::isOut);
@@ -187,7 +187,7 @@ final class Suspects {
         // A healthy leader also reports itself as slow if its followers have died, and they must not get its
         // partitions.
         boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER
-                && !leases.areAllHeardSince(scene.image(), nowMs - evidence.forMs() - BEFORE_COMPLAINT_MS);
+                && !leases.areAllHeardSince(scene.image(), nowMs - evidence.forMs() - LATE_BEFORE_REPORT_MS);
         return mayBeLastAlive ? null : evidence;
     }
 

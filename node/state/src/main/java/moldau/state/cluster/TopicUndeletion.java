@@ -41,7 +41,7 @@ final class TopicUndeletion {
             PartitionImage was = partitions.get(i);
             Ids complete = complete(was);
             if (complete.where(image::isActive).isEmpty()) return unavailable(i, complete);
-            Ids silent = complete.where(this::isStillLooking);
+            Ids silent = complete.where(this::awaitsConfirmationFrom);
             if (!silent.isEmpty()) {
                 return new Problem(Errors.REPLICA_NOT_AVAILABLE, "Broker " + silent.get(0)
                         + " has restarted and is still looking for its replicas. Try again.");
@@ -71,7 +71,7 @@ final class TopicUndeletion {
 
     /// Whether a restarted broker has yet to confirm that it still has its replicas. A disk may have been replaced
     /// while it was down.
-    private boolean isStillLooking(int broker) {
+    private boolean awaitsConfirmationFrom(int broker) {
         return image.isActive(broker) && image.broker(broker).epoch() > topic.brokerEpochMax()
                 && !KeptTopics.isFound(image, topic.id(), broker);
     }

@@ -131,7 +131,7 @@ final class Backlog {
     }
 
     /// Schedules an offset that was read before to be read again at once.
-    void lookAgain(long offset) {
+    void scheduleReread(long offset) {
         if (offset < frontier) due.set(offset, offset + 1, nowMs);
     }
 

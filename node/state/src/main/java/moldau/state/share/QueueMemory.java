@@ -70,7 +70,7 @@ public final class QueueMemory {
         }
 
         /// Returns how many bytes the owner's [UpcomingRecords] may use, and reserves the owner's share from now on.
-        long askRoomForEntries() {
+        long reserveRoomForEntries() {
             if (!wantsEntries) accountsThatIndex.incrementAndGet();
             wantsEntries = true;
             long all = Math.min(limitBytes / 4, limitBytes / 4 * 3 - heldBytes.get());

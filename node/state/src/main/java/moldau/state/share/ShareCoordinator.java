@@ -92,7 +92,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         long wallMs = nowMs + wallAheadMs;
         return switch (question) {
             case StateQuestion.Initialize it -> initialize(it, known, wallMs);
-            case StateQuestion.Summarize _ -> Decision.answer(known == null ? StateAnswer.DONE : told(known.now));
+            case StateQuestion.Summarize _ -> Decision.answer(known == null ? StateAnswer.DONE : responseOf(known.now));
             case StateQuestion.Delete _ ->
                     Decision.of(known == null ? List.of() : List.of(new Tombstone(key)), StateAnswer.DONE);
             case StateQuestion.Read it -> read(it, known, wallMs);
@@ -118,10 +118,10 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     private Decision<ShareStateRecord, StateAnswer> read(StateQuestion.Read asked, Kept known, long wallMs) {
         StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
         if (refusal != null) return Decision.answer(refusal);
-        if (asked.leaderEpoch() == known.now.leaderEpoch()) return Decision.answer(told(known.now));
+        if (asked.leaderEpoch() == known.now.leaderEpoch()) return Decision.answer(responseOf(known.now));
         ShareProgress stored = known.now.progress();
         var same = new ShareProgress(stored.start(), stored.finished(), List.of());
-        return Decision.of(List.of(change(known, asked.leaderEpoch(), same, wallMs)), told(known.now));
+        return Decision.of(List.of(change(known, asked.leaderEpoch(), same, wallMs)), responseOf(known.now));
     }
 
     private Decision<ShareStateRecord, StateAnswer> write(StateQuestion.Write asked, Kept known, long wallMs) {
@@ -174,7 +174,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         return Math.max(1, stateBytesMax(key) * BITMAP_PERCENT / 100);
     }
 
-    private StateAnswer told(Snapshot now) {
+    private StateAnswer responseOf(Snapshot now) {
         return new StateAnswer(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress(),
                 roomBytes(now.key()));
     }

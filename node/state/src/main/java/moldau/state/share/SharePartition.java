@@ -604,7 +604,7 @@ public final class SharePartition {
     private void finish(long first, long last) {
         finished.add(first, last);
         // A record that was held back may go now that it continues a range.
-        if (limit != null) backlog.lookAgain(finished.nextAbsent(last));
+        if (limit != null) backlog.scheduleReread(finished.nextAbsent(last));
     }
 
     /// The runs from the one that holds `offset` on.

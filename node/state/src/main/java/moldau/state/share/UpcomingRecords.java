@@ -58,7 +58,7 @@ final class UpcomingRecords {
         if (entries.contains(record.notBeforeMs(), record.offset())) return Fate.INDEXED;
         long dueMs = nowMs + record.dueInMs();
         if (dueMs >= horizonMs && !entries.isEmpty()) return Fate.LATER;
-        long room = memory.askRoomForEntries();
+        long room = memory.reserveRoomForEntries();
         UpcomingRecord entry = room == 0 ? null : entryOf(record, source, room);
         long roomOfOthers = entry == null ? -1 : room - UpcomingTable.heapBytes(entry);
         if (roomOfOthers < 0) return Fate.NOT_INDEXED;
@@ -85,7 +85,8 @@ final class UpcomingRecords {
     /// then go out in the order of the log, or a queue would get slower the further it is behind.
     boolean isTooSmallFor(long records) {
         return entries.isEmpty()
-                || records > READS_PER_ENTRY_MAX * (memory.askRoomForEntries() * entries.size() / entries.heapBytes());
+                || records > READS_PER_ENTRY_MAX
+                        * (memory.reserveRoomForEntries() * entries.size() / entries.heapBytes());
     }
 
     /// Derives the offset between the two clocks from a record whose traits were read at `nowMs`.
@@ -96,7 +97,7 @@ final class UpcomingRecords {
     /// Gives up entries for which there is no room any more, because other queues need it.
     void shrink() {
         if (entries.isEmpty()) return;
-        for (long room = memory.askRoomForEntries(); entries.heapBytes() > room; ) dropLast();
+        for (long room = memory.reserveRoomForEntries(); entries.heapBytes() > room; ) dropLast();
     }
 
     void dropAll() {
@@ -144,7 +145,7 @@ final class UpcomingRecords {
     /// @return whether there is room for entries
     boolean openHorizon() {
         horizonMs = Machine.NEVER;
-        return memory.askRoomForEntries() > 0;
+        return memory.reserveRoomForEntries() > 0;
     }
 
     /// About how large all indexed records are.

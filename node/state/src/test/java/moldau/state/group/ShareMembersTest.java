@@ -106,7 +106,7 @@ final class ShareMembersTest {
 
     private void done(ShareErrands<?> errands, StateAnswer answer) {
         stage.<ShareOffsets.Leave>ask(_ -> stage.coordinator.shareOffsets()
-                .errandsDone("g", errands.questions(), Collections.nCopies(errands.questions().size(), answer)));
+                .stateRequestsDone("g", errands.questions(), Collections.nCopies(errands.questions().size(), answer)));
     }
 
     private static List<Long> starts(ShareErrands<?> errands) {

@@ -24,7 +24,8 @@ public record Place(List<String> methods) {
     private static final List<String> GUARDED = of("base.Guard.run", "base.os.JobGuard.attempt",
             "http.HttpListener$Dispatcher.answer", "broker.connection.GuardedEvents.", "broker.api.Appends.append",
             "broker.api.Producing.allHanded", "broker.api.Producing$Part.awaitReplicas", "broker.fetch.Part.readHere",
-            "broker.share.ShareReading.look", "broker.partition.Partition.write", "log.Logs.open", "log.Log.create",
+            "broker.share.ShareReading.readPartition", "broker.partition.Partition.write",
+            "log.Logs.open", "log.Log.create",
             "broker.partition.Syncing.capture",
             // These are jobs of `Work`, whose failures go to a guard.
             "broker.partition.PartitionFlush.flushLogs", "log.Cleaning.run", "log.Inspection.run",

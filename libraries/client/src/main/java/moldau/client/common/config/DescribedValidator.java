@@ -5,17 +5,17 @@ import java.util.function.Function;
 /// The base of most validators, which consists of a check and its description for the documentation.
 class DescribedValidator implements ConfigDef.Validator {
     private final String description;
-    private final Function<Object, String> complaint;
+    private final Function<Object, String> errorMessageOf;
 
-    /// @param complaint returns the error message for an invalid value, and null for a valid one
-    DescribedValidator(String description, Function<Object, String> complaint) {
+    /// @param errorMessageOf returns the error message for an invalid value, and null for a valid one
+    DescribedValidator(String description, Function<Object, String> errorMessageOf) {
         this.description = description;
-        this.complaint = complaint;
+        this.errorMessageOf = errorMessageOf;
     }
 
     @Override
     public void ensureValid(String name, Object value) {
-        String wrong = complaint.apply(value);
+        String wrong = errorMessageOf.apply(value);
         if (wrong != null) throw new ConfigException(name, value, wrong);
     }
 

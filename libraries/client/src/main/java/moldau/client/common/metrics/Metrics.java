@@ -272,19 +272,19 @@ public final class Metrics implements Closeable {
     /// @return the metric that has the name already, or null
     synchronized KafkaMetric registerMetric(KafkaMetric metric) {
         KafkaMetric there = metrics.putIfAbsent(metric.metricName(), metric);
-        if (there == null) tell("metricChange", reporter -> reporter.metricChange(metric));
+        if (there == null) notifyReporters("metricChange", reporter -> reporter.metricChange(metric));
         return there;
     }
 
     /// Removes a metric and returns it, or null if there was none.
     public synchronized KafkaMetric removeMetric(MetricName metricName) {
         KafkaMetric removed = metrics.remove(metricName);
-        if (removed != null) tell("metricRemoval", reporter -> reporter.metricRemoval(removed));
+        if (removed != null) notifyReporters("metricRemoval", reporter -> reporter.metricRemoval(removed));
         return removed;
     }
 
     /// A reporter that fails stops neither the others nor the client.
-    private void tell(String method, java.util.function.Consumer<MetricsReporter> news) {
+    private void notifyReporters(String method, java.util.function.Consumer<MetricsReporter> news) {
         for (MetricsReporter reporter : reporters) PluginCalls.tell(reporter, method, () -> news.accept(reporter));
     }
 

@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.client.TopicPartition;
 
-/// The assigned partitions that a poll has to look at. The others are quiet: they have a position and no records, and
-/// are part of a fetch session. One becomes active again when a response names it, when the program moves or pauses
-/// it, or when the metadata changes. Only the consumer's thread uses this.
+/// The assigned partitions that a poll has to check. The others are quiet: they have a position and no buffered
+/// records, and are part of a fetch session. A quiet partition becomes active again when a fetch response names it,
+/// when the application seeks or pauses it, or when the metadata changes. Only the consumer's thread uses this class.
 final class ActivePartitions {
     private final Collection<ReadPosition> assigned;
     private final TreeMap<TopicPartition, ReadPosition> active = new TreeMap<>();
     private Object metadataVersion;
-    /// When the first quiet partition has to go back from a nearby replica to its leader.
+    /// The earliest time at which a quiet partition has to go back from its preferred read replica to its leader.
     private long wakeAtMs = Long.MAX_VALUE;
 
-    /// @param assigned a live view
+    /// @param assigned a live view of the consumer's assigned partitions
     ActivePartitions(Collection<ReadPosition> assigned) {
         this.assigned = assigned;
     }
@@ -30,12 +30,12 @@ final class ActivePartitions {
         active.keySet().retainAll(partitions);
     }
 
-    /// Returns a copy, in order.
+    /// Returns a copy of the active partitions, sorted by topic and partition.
     List<ReadPosition> list() {
         return new ArrayList<>(active.values());
     }
 
-    /// Returns a copy that begins behind `last`, and wraps around.
+    /// Returns a copy of the active partitions that begins after `last`, and wraps around.
     List<ReadPosition> after(TopicPartition last) {
         if (active.size() <= 1) return list();
         var order = new ArrayList<>(active.tailMap(last, false).values());
@@ -43,7 +43,7 @@ final class ActivePartitions {
         return order;
     }
 
-    /// Leaves the partition to the session that has just fetched it, until [ReadPosition#wake].
+    /// Makes the partition quiet: polls skip it, and the fetch session keeps fetching it, until [ReadPosition#wake].
     void makeQuiet(ReadPosition reading, WantedOffset wanted, BrokerSession in) {
         active.remove(reading.partition);
         in.quiet.add(wanted);
@@ -65,7 +65,8 @@ final class ActivePartitions {
         assigned.forEach(ReadPosition::wake);
     }
 
-    /// Whether a look at the quiet partitions would find nothing to do (I101).
+    /// Whether every assigned partition is either active or only waiting for records, so that polls may skip the quiet
+    /// ones (I101).
     boolean missesNothing(long nowMs) {
         return assigned.stream().allMatch(each -> active.get(each.partition) == each || each.onlyAwaitsRecords(nowMs));
     }

@@ -20,8 +20,8 @@ public final class AddedPartitions {
     private final Consumer<List<TopicPartition>> found;
     /// How many partitions were seen, by topic.
     private final Map<String, Integer> seen = new TreeMap<>();
-    private boolean isAsked;
-    private long askedMs;
+    private boolean isRefreshing;
+    private long lastRefreshMs;
 
     /// @param inbox passes metadata responses to the consumer's thread
     /// @param found is called with the new partitions
@@ -35,7 +35,7 @@ public final class AddedPartitions {
     }
 
     public void watch(String topic, int known) {
-        if (seen.isEmpty()) askedMs = links.nowMs();
+        if (seen.isEmpty()) lastRefreshMs = links.nowMs();
         seen.put(topic, known);
     }
 
@@ -45,14 +45,14 @@ public final class AddedPartitions {
 
     /// Requests the topics' metadata if the refresh interval has passed.
     public void look() {
-        if (seen.isEmpty() || isAsked || links.nowMs() - askedMs < everyMs) return;
-        isAsked = true;
+        if (seen.isEmpty() || isRefreshing || links.nowMs() - lastRefreshMs < everyMs) return;
+        isRefreshing = true;
         leaders.look(List.copyOf(seen.keySet())).whenComplete((_, _) -> inbox.addForPoll(this::compare));
     }
 
     private void compare() {
-        isAsked = false;
-        askedMs = links.nowMs();
+        isRefreshing = false;
+        lastRefreshMs = links.nowMs();
         var added = new ArrayList<TopicPartition>();
         for (var each : seen.entrySet()) {
             Leaders.Topic topic = leaders.topic(each.getKey());

@@ -8,7 +8,7 @@ import java.util.Set;
 import moldau.wire.conversation.FetchSession;
 import moldau.wire.message.FetchRequest;
 
-/// What a consumer fetches from one broker. Only the consumer's thread uses it.
+/// A consumer's fetch session with one broker, and the partitions in it. Only the consumer's thread uses it.
 final class BrokerSession {
     final FetchSession<WantedOffset> session = new FetchSession<>();
     /// The partitions that the next request fetches exactly as the last one did. [ActivePartitions] keeps this set.

@@ -43,7 +43,7 @@ final class CommitQueue {
         }
     }
 
-    private final ArrayDeque<Commit> untold = new ArrayDeque<>();
+    private final ArrayDeque<Commit> awaitingCallback = new ArrayDeque<>();
     private final ArrayDeque<Commit> waiting = new ArrayDeque<>();
     /// The commits that wait for a retry, oldest first.
     private final ArrayList<Commit> repeats = new ArrayList<>();
@@ -60,7 +60,7 @@ final class CommitQueue {
     /// @param commit is sent unless it is done already
     void add(Commit commit) {
         commit.number = ++count;
-        untold.add(commit);
+        awaitingCallback.add(commit);
         if (commit.isDone) return;
         if (waiting.size() == WAITING_MAX) {
             end(waiting.poll(), new Unreachable(WAITING_MAX + " later commits wait for the coordinator too"));
@@ -130,7 +130,7 @@ final class CommitQueue {
 
     /// Fails all unfinished commits.
     void abandon(RuntimeException why) {
-        for (Commit each : untold) end(each, why);
+        for (Commit each : awaitingCallback) end(each, why);
     }
 
     /// @return true, for use in a filter
@@ -142,7 +142,7 @@ final class CommitQueue {
 
     /// Returns whether all commits up to this number have succeeded or failed.
     boolean areDone(long number) {
-        for (Commit each : untold) {
+        for (Commit each : awaitingCallback) {
             if (each.number > number) break;
             if (!each.isDone) return false;
         }
@@ -151,7 +151,7 @@ final class CommitQueue {
 
     /// Removes and returns the oldest unreported commit if it is done and its number is at most `number`, or else null.
     Commit nextToTell(long number) {
-        Commit first = untold.peek();
-        return first != null && first.isDone && first.number <= number ? untold.poll() : null;
+        Commit first = awaitingCallback.peek();
+        return first != null && first.isDone && first.number <= number ? awaitingCallback.poll() : null;
     }
 }

@@ -15,8 +15,8 @@ import moldau.wire.Errors;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
 
-/// Asks the coordinator where the group goes on with partitions that are new to this consumer. On the consumer's
-/// thread.
+/// Fetches the group's committed offsets for partitions that are newly assigned to this consumer. Runs on the
+/// consumer's thread.
 public final class CommittedOffsetLookup {
     private final ConsumerContext context;
     private final CoordinatorFinder coordinator;
@@ -28,7 +28,8 @@ public final class CommittedOffsetLookup {
         this.fetcher = fetcher;
     }
 
-    /// Asks for all partitions that want it and are not being asked for.
+    /// Sends an OffsetFetch request for the partitions that need their committed offset, except those that have a
+    /// request in flight or are backing off.
     public void ask() {
         var missing = new ArrayList<ReadPosition>();
         long nowMs = context.links().nowMs();
@@ -52,7 +53,8 @@ public final class CommittedOffsetLookup {
         });
     }
 
-    /// Offsets that a transaction is just committing are waited for: who begins before them does its work twice.
+    /// Builds a request for stable offsets. A consumer that ignored a pending transactional commit would process that
+    /// transaction's input again.
     private OffsetFetchRequest request(List<ReadPosition> missing) {
         var byTopic = new LinkedHashMap<String, List<Integer>>();
         for (ReadPosition each : missing) {

@@ -303,7 +303,7 @@ public final class ConsumerMetrics implements ConsumerObserver {
         commitSyncNanos += nanos;
     }
 
-    public void askedCommitted(long nanos) {
+    public void recordCommittedLookup(long nanos) {
         committedNanos += nanos;
     }
 }

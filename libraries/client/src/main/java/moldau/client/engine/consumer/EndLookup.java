@@ -46,10 +46,10 @@ final class EndLookup {
             else if (inFlight.add(each)) byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each);
         }
         findLeaders(leaderless);
-        byLeader.forEach(this::ask);
+        byLeader.forEach(this::sendListOffsets);
     }
 
-    private void ask(int broker, List<ReadPosition> readings) {
+    private void sendListOffsets(int broker, List<ReadPosition> readings) {
         List<TopicPartition> partitions = readings.stream().map(each -> each.partition).toList();
         var topics = partitions.stream().map(each -> new ListOffsetsRequest.Topic(each.topic(), List.of(
                 new ListOffsetsRequest.Partition(each.partition(), ReadPosition.NO_EPOCH, Admin.LATEST)))).toList();

@@ -12,7 +12,7 @@ import moldau.client.net.Links;
 /// Drives the parts of a consumer while its thread waits for records or for a position.
 public final class PollLoop {
     /// The longest single wait. Nothing signals the end of a backoff, so the waiting thread checks at this interval.
-    private static final long LOOK_MS = 50;
+    private static final long WAIT_MS_MAX = 50;
 
     private final ConsumerContext context;
     private final ConsumerParts parts;
@@ -38,7 +38,7 @@ public final class PollLoop {
         while (true) {
             inbox.runAll();
             // Rebalances are handled first, so that no records of revoked partitions are returned.
-            askGroup();
+            pollCoordinator();
             fetching.beginTheRest();
             int taken = parts.handover().holdsRecordsBack() ? 0 : fetching.take(countMax, taker);
             fetching.ask();
@@ -49,12 +49,12 @@ public final class PollLoop {
                 return 0;
             }
             long idleNanos = links.nowNanos();
-            inbox.await(Math.min(leftMs, LOOK_MS));
+            inbox.await(Math.min(leftMs, WAIT_MS_MAX));
             context.observer().idled(links.nowNanos() - idleNanos);
         }
     }
 
-    private void askGroup() {
+    private void pollCoordinator() {
         if (context.groupId().isEmpty()) return;
         parts.lastMembership().note();
         parts.commits().tell();
@@ -83,7 +83,7 @@ public final class PollLoop {
             if (leftMs <= 0) {
                 throw new Unreachable("no position for " + partition + " within " + timeout.toMillis() + " ms");
             }
-            inbox.await(Math.min(leftMs, LOOK_MS));
+            inbox.await(Math.min(leftMs, WAIT_MS_MAX));
         }
     }
 

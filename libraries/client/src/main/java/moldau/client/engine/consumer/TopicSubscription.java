@@ -27,7 +27,7 @@ public final class TopicSubscription {
     private boolean isMatched;
     /// Counts subscription changes, so that a response for an earlier subscription is ignored.
     private int version;
-    private long askAtMs = Long.MAX_VALUE;
+    private long nextRefreshMs = Long.MAX_VALUE;
 
     public TopicSubscription(ConsumerContext context, GroupMember member, RecordFetcher fetcher) {
         this.context = context;
@@ -59,7 +59,7 @@ public final class TopicSubscription {
         else fetcher.subscribe(names.isEmpty() ? _ -> true : Set.copyOf(names)::contains);
         isMatched = false;
         version++;
-        askAtMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();
+        nextRefreshMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();
     }
 
     /// Returns whether the first join should wait for the pattern to be matched, which saves a second rebalance.
@@ -69,15 +69,15 @@ public final class TopicSubscription {
 
     /// Sends the next metadata request if its time has come.
     public void look() {
-        if (context.links().nowMs() < askAtMs) return;
-        askAtMs = Long.MAX_VALUE;
+        if (context.links().nowMs() < nextRefreshMs) return;
+        nextRefreshMs = Long.MAX_VALUE;
         int asked = version;
         var question = pattern == null ? context.leaders().refresh(names) : context.links().askSomebody(
                 MetadataRequest.DEFAULT.withTopics(null).withAllowAutoTopicCreation(false),
                 context.leaders().endpoints());
         question.whenComplete((answer, why) -> context.inbox().addForPoll(() -> {
             if (asked != version) return;
-            askAtMs = context.links().nowMs() + context.settings().get(ConnectionSettings.RETRY_BACKOFF_MAX_MS);
+            nextRefreshMs = context.links().nowMs() + context.settings().get(ConnectionSettings.RETRY_BACKOFF_MAX_MS);
             if (why != null) failed(why.getCause() == null ? why : why.getCause());
             else if (answer instanceof MetadataResponse all) match(all);
             else check();
@@ -96,7 +96,7 @@ public final class TopicSubscription {
             if (error != Errors.NONE && !Errors.retriable(error)) throw TopicRefusal.of(error, each);
             areAllThere &= error == Errors.NONE;
         }
-        if (areAllThere) askAtMs = Long.MAX_VALUE;
+        if (areAllThere) nextRefreshMs = Long.MAX_VALUE;
     }
 
     private void match(MetadataResponse all) {
@@ -109,6 +109,6 @@ public final class TopicSubscription {
         long maxAgeMs = context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS);
         long nextMs = context.links().nowMs() + Math.min(maxAgeMs, Integer.MAX_VALUE);
         // While no topic matches, the metadata is refreshed more often.
-        askAtMs = found.isEmpty() ? Math.min(askAtMs, nextMs) : nextMs;
+        nextRefreshMs = found.isEmpty() ? Math.min(nextRefreshMs, nextMs) : nextMs;
     }
 }

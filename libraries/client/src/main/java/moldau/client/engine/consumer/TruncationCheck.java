@@ -73,7 +73,7 @@ final class TruncationCheck {
             return;
         }
         for (Doubt each : doubts) holdBack(each, why.getMessage());
-        askPicture(doubts);
+        refreshMetadata(doubts);
         if (!(why instanceof Unreachable)) throw RecordFetcher.unexpected(why);
     }
 
@@ -88,19 +88,19 @@ final class TruncationCheck {
             var row = found.get(each.reading().partition);
             short error = row == null ? Errors.NETWORK_EXCEPTION : row.errorCode();
             if (error == Errors.NONE) {
-                judge(each, row);
+                validatePosition(each, row);
                 continue;
             }
             holdBack(each, Errors.message(error));
             if (error == Errors.TOPIC_AUTHORIZATION_FAILED) forbidden = each.reading().partition.topic();
             else again.add(each);
         }
-        askPicture(again);
+        refreshMetadata(again);
         if (forbidden != null) throw TopicRefusal.of(Errors.TOPIC_AUTHORIZATION_FAILED, forbidden);
     }
 
     /// @param end where the epoch of the position ends in the leader's log
-    private void judge(Doubt doubt, OffsetForLeaderEpochResponse.Partition end) {
+    private void validatePosition(Doubt doubt, OffsetForLeaderEpochResponse.Partition end) {
         ReadPosition reading = doubt.reading();
         fetcher.recovered(reading);
         if (isKnown(end) && end.endOffset() >= reading.position()) {
@@ -129,7 +129,7 @@ final class TruncationCheck {
         fetcher.holdBack(doubt.reading(), why);
     }
 
-    private void askPicture(List<Doubt> doubts) {
+    private void refreshMetadata(List<Doubt> doubts) {
         var topics = new LinkedHashSet<String>();
         for (Doubt each : doubts) topics.add(each.reading().partition.topic());
         if (!topics.isEmpty()) fetcher.askPicture(List.copyOf(topics));

@@ -32,7 +32,7 @@ final class ClassicLeader {
     private Map<String, Integer> sharedOut;
     /// The replicas of each partition at the time of the assignment. It is empty if no member has a rack.
     private Map<TopicPartition, Set<Integer>> replicasThen = Map.of();
-    private long askedMs;
+    private long lastRefreshMs;
 
     ClassicLeader(ConsumerContext context, List<JoinGroupResponse.Member> joined) {
         this.context = context;
@@ -73,7 +73,7 @@ final class ClassicLeader {
         sharedOut = new TreeMap<>(counts);
         sharedOut.keySet().retainAll(wanted);
         replicasThen = replicas();
-        askedMs = context.links().nowMs();
+        lastRefreshMs = context.links().nowMs();
     }
 
     private Map<String, Integer> counts(Collection<String> topics) {
@@ -125,8 +125,8 @@ final class ClassicLeader {
         long nowMs = context.links().nowMs();
         long everyMs = context.settings().get(sharedOut.size() < wanted.size()
                 ? ConnectionSettings.RETRY_BACKOFF_MAX_MS : ConnectionSettings.METADATA_MAX_AGE_MS);
-        if (nowMs - askedMs < everyMs) return;
-        askedMs = nowMs;
+        if (nowMs - lastRefreshMs < everyMs) return;
+        lastRefreshMs = nowMs;
         var watched = new TreeSet<>(wanted);
         watched.addAll(own.get());
         context.leaders().refresh(List.copyOf(watched)).thenRun(() -> context.inbox().addForPoll(() -> {

@@ -48,10 +48,10 @@ public final class CoordinatorFinder {
     private void search() {
         var request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(context.groupId()));
         context.links().askSomebody(request, context.leaders().endpoints())
-                .whenComplete((answer, failure) -> heard((FindCoordinatorResponse) answer, failure));
+                .whenComplete((answer, failure) -> handleResponse((FindCoordinatorResponse) answer, failure));
     }
 
-    private void heard(FindCoordinatorResponse answer, Throwable failure) {
+    private void handleResponse(FindCoordinatorResponse answer, Throwable failure) {
         Throwable why = failure != null ? failure : refusal(answer);
         Endpoint found = why != null ? null
                 : new Endpoint(answer.coordinators().getFirst().host(), answer.coordinators().getFirst().port());

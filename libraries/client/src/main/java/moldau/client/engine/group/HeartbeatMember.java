@@ -42,8 +42,8 @@ public final class HeartbeatMember implements GroupMember {
     private Assignment target;
     private long targetMs;
     /// How often the names of the target's topics were asked for, and when that is done again.
-    private int namesAsked;
-    private long askNamesMs;
+    private int nameLookups;
+    private long nextNameLookupMs;
 
     public HeartbeatMember(ConsumerContext context, CoordinatorFinder coordinator, HeldPartitions held) {
         Settings settings = context.settings();
@@ -206,8 +206,8 @@ public final class HeartbeatMember implements GroupMember {
     private void aim(Assignment assignment, long heardMs) {
         target = assignment;
         targetMs = heardMs;
-        namesAsked = 0;
-        askNamesMs = heardMs;
+        nameLookups = 0;
+        nextNameLookupMs = heardMs;
     }
 
     /// Applies the target assignment, which names topics by id. A topic whose name the first metadata request does not
@@ -218,7 +218,7 @@ public final class HeartbeatMember implements GroupMember {
             target = null;
             return;
         }
-        if (links.nowMs() < askNamesMs) return;
+        if (links.nowMs() < nextNameLookupMs) return;
         List<Uuid> unknown = aimed.topicPartitions().stream().map(each -> each.topicId())
                 .filter(id -> context.leaders().nameOf(id) == null).toList();
         if (unknown.isEmpty()) {
@@ -226,12 +226,13 @@ public final class HeartbeatMember implements GroupMember {
             take(aimed);
             return;
         }
-        askNamesMs = Long.MAX_VALUE;
+        nextNameLookupMs = Long.MAX_VALUE;
         context.leaders().learn(unknown).whenComplete((_, _) -> context.inbox().addForPoll(() -> {
             if (target != aimed || !locked(() -> membership.isTarget(aimed))) return;
             boolean areAllKnown = unknown.stream().allMatch(id -> context.leaders().nameOf(id) != null);
-            askNamesMs = links.nowMs() + (areAllKnown ? 0 : links.patience().retry().ms(++namesAsked, links.random()));
-            if (!areAllKnown && namesAsked == 1) take(aimed);
+            nextNameLookupMs =
+                    links.nowMs() + (areAllKnown ? 0 : links.patience().retry().ms(++nameLookups, links.random()));
+            if (!areAllKnown && nameLookups == 1) take(aimed);
         }));
     }
 

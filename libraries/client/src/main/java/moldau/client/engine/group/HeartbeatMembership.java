@@ -52,7 +52,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     private int tenure;
     private Said truth = new Said(List.of(), "", List.of());
     /// The fields as they were last sent, or null if the next heartbeat must include all fields.
-    private Said said;
+    private Said sentFields;
     private boolean hasHadExpression;
     /// Whether the coordinator may know this member.
     private boolean isKnown;
@@ -110,7 +110,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         truth = new Said(truth.topics, truth.expression, List.copyOf(owned));
         // Every assignment is acknowledged, even if it changes nothing here. The coordinator may have assigned a
         // partition and revoked it between two polls, and gives it to nobody else until the member reports.
-        if (said != null) said = new Said(said.topics, said.expression, null);
+        if (sentFields != null) sentFields = new Said(sentFields.topics, sentFields.expression, null);
     }
 
     private static boolean keeps(List<TopicPartitions> owned, TopicPartitions before) {
@@ -131,19 +131,19 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     @Override
     public long dueMs() {
         if (unanswered != null || state == State.UNSUBSCRIBED || state == State.EXPELLED) return Long.MAX_VALUE;
-        return truth.equals(said) ? Math.max(beatAtMs, notBeforeMs) : notBeforeMs;
+        return truth.equals(sentFields) ? Math.max(beatAtMs, notBeforeMs) : notBeforeMs;
     }
 
     @Override
     public ConsumerGroupHeartbeatRequest beat(long nowMs) {
         if (nowMs < dueMs()) return null;
-        boolean isWhole = said == null;
-        boolean saysExpression = isWhole ? hasHadExpression : !truth.expression.equals(said.expression);
+        boolean isWhole = sentFields == null;
+        boolean saysExpression = isWhole ? hasHadExpression : !truth.expression.equals(sentFields.expression);
         unanswered = (isWhole ? introduction : bare()).withMemberEpoch(epoch)
-                .withSubscribedTopicNames(isWhole || !truth.topics.equals(said.topics) ? truth.topics : null)
+                .withSubscribedTopicNames(isWhole || !truth.topics.equals(sentFields.topics) ? truth.topics : null)
                 .withSubscribedTopicRegex(saysExpression ? truth.expression : null)
-                .withTopicPartitions(isWhole || !truth.owned.equals(said.owned) ? truth.owned : null);
-        said = truth;
+                .withTopicPartitions(isWhole || !truth.owned.equals(sentFields.owned) ? truth.owned : null);
+        sentFields = truth;
         isKnown = true;
         sentMs = nowMs;
         return unanswered;
@@ -159,7 +159,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     public void failed(ConsumerGroupHeartbeatRequest request, long nowMs) {
         if (request != unanswered) return;
         unanswered = null;
-        said = null;
+        sentFields = null;
         notBeforeMs = nowMs + backoffMs;
     }
 
@@ -197,7 +197,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     public ConsumerGroupHeartbeatRequest expire() {
         if (state != State.IN) return null;
         out(State.EXPELLED);
-        return farewell(introduction.instanceId() != null);
+        return leaveRequest(introduction.instanceId() != null);
     }
 
     /// Lets an expelled member rejoin, now that it has dropped its lost partitions.
@@ -215,10 +215,10 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         boolean wasKnown = isKnown;
         out(State.UNSUBSCRIBED);
         truth = new Said(List.of(), "", List.of());
-        return wasKnown ? farewell(isBack) : null;
+        return wasKnown ? leaveRequest(isBack) : null;
     }
 
-    private ConsumerGroupHeartbeatRequest farewell(boolean isBack) {
+    private ConsumerGroupHeartbeatRequest leaveRequest(boolean isBack) {
         assert !isBack || introduction.instanceId() != null : "a dynamic member cannot come back";
         isKnown = isBack;
         return bare().withMemberEpoch(isBack ? IS_AWAY : LEAVES);
@@ -229,7 +229,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         if (next == State.UNSUBSCRIBED) epoch = JOINS;
         tenure++;
         truth = new Said(truth.topics, truth.expression, List.of());
-        said = null;
+        sentFields = null;
         target = null;
         unanswered = null;
     }

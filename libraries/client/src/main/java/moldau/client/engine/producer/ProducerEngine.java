@@ -305,7 +305,7 @@ public final class ProducerEngine {
         if (isInCallback()) {
             // Nothing more is sent, but the event loop still runs the callbacks of finished batches in order.
             stop();
-            Thread.ofVirtual().start(this::letGo);
+            Thread.ofVirtual().start(this::releaseResources);
             return true;
         }
         try {
@@ -314,7 +314,7 @@ public final class ProducerEngine {
             stop();
             // An interrupted thread could not wait for the loop to end.
             boolean wasInterrupted = Thread.interrupted();
-            letGo();
+            releaseResources();
             if (wasInterrupted) Thread.currentThread().interrupt();
         }
         return true;
@@ -358,7 +358,7 @@ public final class ProducerEngine {
         sender.tell(untold);
     }
 
-    private void letGo() {
+    private void releaseResources() {
         try {
             links.close();
         } finally {

@@ -43,7 +43,7 @@ final class ProducerIdRequests {
         var answer = (InitProducerIdResponse) response;
         if (failure instanceof Unreachable || failure == null && Errors.retriable(answer.errorCode())) {
             long pauseNanos = links.patience().retry().nanos(++failures, links.random());
-            links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), this::askAgain);
+            links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), this::retryRequest);
             return;
         }
         failures = 0;
@@ -60,7 +60,7 @@ final class ProducerIdRequests {
         }
     }
 
-    private void askAgain() {
+    private void retryRequest() {
         synchronized (gathered) {
             identity.askAgain();
             alarm.wake();

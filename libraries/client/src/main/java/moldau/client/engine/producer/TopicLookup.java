@@ -21,19 +21,19 @@ public final class TopicLookup {
     private final TopicsInUse inUse;
     private final long blockMs;
     /// Whether brokers that are not there yet, and partitions, are waited for, as Kafka's producer does.
-    private final boolean isPatient;
+    private final boolean waitsForMetadata;
     private final SendObserver observer;
     private final Map<String, Seen> clusters = new ConcurrentHashMap<>();
 
     private record Seen(Leaders.Topic topic, Cluster cluster) {}
 
-    TopicLookup(Links links, Leaders leaders, TopicsInUse inUse, long blockMs, boolean isPatient,
+    TopicLookup(Links links, Leaders leaders, TopicsInUse inUse, long blockMs, boolean waitsForMetadata,
             SendObserver observer) {
         this.links = links;
         this.leaders = leaders;
         this.inUse = inUse;
         this.blockMs = blockMs;
-        this.isPatient = isPatient;
+        this.waitsForMetadata = waitsForMetadata;
         this.observer = observer;
     }
 
@@ -54,7 +54,7 @@ public final class TopicLookup {
         if (known != null) return known;
         long beganNanos = links.nowNanos();
         try {
-            return ask(name, partition);
+            return awaitMetadata(name, partition);
         } finally {
             observer.waitedForTopic(links.nowNanos() - beganNanos);
         }
@@ -64,7 +64,7 @@ public final class TopicLookup {
         return links.nowMs() + Math.min(blockMs, Long.MAX_VALUE / 2);
     }
 
-    private Leaders.Topic ask(String name, int partition) {
+    private Leaders.Topic awaitMetadata(String name, int partition) {
         long deadlineMs = deadlineMs();
         RuntimeException why = null;
         for (int tries = 1; ; tries++) {
@@ -77,7 +77,7 @@ public final class TopicLookup {
                 }
                 why = missing(name, partition);
             } catch (Unreachable silent) {
-                if (!isPatient || silent.isInterruption()) throw silent;
+                if (!waitsForMetadata || silent.isInterruption()) throw silent;
                 // If the deadline cut this attempt short, the previous attempt's error is more informative.
                 if (why == null || links.nowMs() < deadlineMs) why = silent;
             }
@@ -97,7 +97,7 @@ public final class TopicLookup {
         if (heard != null && heard.error() == Errors.NONE && heard.partitions() > 0) {
             var tooFew = new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, name + "-" + partition,
                     "the topic has " + heard.partitions() + " partitions");
-            if (isPatient) return tooFew;
+            if (waitsForMetadata) return tooFew;
             throw tooFew;
         }
         short error = heard == null || heard.error() == Errors.NONE ? Errors.UNKNOWN_TOPIC_OR_PARTITION : heard.error();

@@ -34,7 +34,7 @@ final class TopicsInUse {
         usedMs.put(topic, links.nowMs());
         if (isWatching || isClosed) return;
         isWatching = true;
-        links.loop().insist(this::askLater);
+        links.loop().insist(this::scheduleRefresh);
     }
 
     /// Asks about all topics now, because a leader may have changed or a topic may have been replaced.
@@ -49,14 +49,14 @@ final class TopicsInUse {
         isDoubting = false;
     }
 
-    private void askLater() {
-        links.loop().at(links.nanosIn(everyMs), this::ask);
+    private void scheduleRefresh() {
+        links.loop().at(links.nanosIn(everyMs), this::refreshMetadata);
     }
 
-    private void ask() {
+    private void refreshMetadata() {
         List<String> inUse = inUse();
         if (inUse.isEmpty()) return;
-        leaders.look(inUse).whenComplete((_, _) -> askLater());
+        leaders.look(inUse).whenComplete((_, _) -> scheduleRefresh());
     }
 
     /// Forgets idle topics and returns the others. The periodic refresh stops if none is left.

@@ -48,7 +48,7 @@ public final class TransactionDriver {
     /// Threads that wait for the beginning or the end of a transaction.
     private int ending;
     private boolean isClosed;
-    private volatile RuntimeException lastTrouble;
+    private volatile RuntimeException lastFailure;
     private int failures;
 
     TransactionDriver(TransactionMachine machine, Links links, TransactionRequests requests, Accumulator gathered,
@@ -182,7 +182,7 @@ public final class TransactionDriver {
         try {
             return result.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
-            RuntimeException trouble = lastTrouble;
+            RuntimeException trouble = lastFailure;
             throw new Unreachable(call.kind + " did not complete within " + timeoutMs + " ms (max.block.ms)"
                     + (trouble == null ? ""
                     : ": " + trouble.getMessage()) + "; it is still in progress, so call it again");
@@ -205,7 +205,7 @@ public final class TransactionDriver {
                     gathered.forgetNumbers();
                     identity.begin(next.producerId(), next.producerEpoch());
                 }
-                case Ask ask -> afterwards.add(() -> askInTime(ask));
+                case Ask ask -> afterwards.add(() -> sendAfterBackoff(ask));
                 case Return done -> {
                     CompletableFuture<TransactionFailure> result = resultOf(done.call());
                     afterwards.add(() -> result.complete(done.failure()));
@@ -214,13 +214,13 @@ public final class TransactionDriver {
         }
     }
 
-    private void askInTime(Ask ask) {
+    private void sendAfterBackoff(Ask ask) {
         if (ask.after() == Errors.NONE) {
             failures = 0;
-            ask(ask);
+            sendRequest(ask);
             return;
         }
-        links.loop().at(links.nanosIn(pauseMs(ask.after())), () -> ask(ask));
+        links.loop().at(links.nanosIn(pauseMs(ask.after())), () -> sendRequest(ask));
     }
 
     private long pauseMs(short error) {
@@ -231,12 +231,12 @@ public final class TransactionDriver {
         return isFailover ? pace.pauseMs(backoffMs) : backoffMs;
     }
 
-    private void ask(Ask ask) {
+    private void sendRequest(Ask ask) {
         requests.ask(ask).thenAccept(this::answered).exceptionally(alarm::raise);
     }
 
     private void answered(CoordinatorAnswer answer) {
-        lastTrouble = answer.failure();
+        lastFailure = answer.failure();
         synchronized (gathered) {
             machine.answered(answer);
             alarm.wake();

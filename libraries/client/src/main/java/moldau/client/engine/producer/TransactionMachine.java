@@ -63,7 +63,7 @@ final class TransactionMachine {
     /// The cause of the ABORTABLE or FATAL stage.
     private RuntimeException failure;
     /// The init, commit or abort whose result the program has not received. Until it has, it may only repeat that call.
-    private Call unheard;
+    private Call unreportedCall;
     /// The init, commit or abort that is still in progress.
     private Call running;
     private boolean isStopped;
@@ -94,7 +94,7 @@ final class TransactionMachine {
     private boolean isResumed;
 
     /// The coordinator request in flight. There is at most one, so that requests cannot be reordered.
-    private Question asked;
+    private Question inFlight;
     private short lastError;
 
     TransactionMachine(String transactionalId, boolean beginsItself) {
@@ -106,7 +106,7 @@ final class TransactionMachine {
     // nothing.
 
     Call init() {
-        if (repeats(Call.Kind.INIT) && (running != null || !beginsItself)) return unheard;
+        if (repeats(Call.Kind.INIT) && (running != null || !beginsItself)) return unreportedCall;
         if (!beginsItself) {
             checkUsable(Call.Kind.INIT.toString());
             if (stage != Stage.NEW) {
@@ -132,7 +132,7 @@ final class TransactionMachine {
         if (stage != Stage.NEW && stage != Stage.READY) {
             throw new IllegalStateException("The transactional id cannot change while a transaction is open");
         }
-        assert asked == null : "the answer for " + subject + " would count for " + transactionalId;
+        assert inFlight == null : "the answer for " + subject + " would count for " + transactionalId;
         this.subject = "transactional id " + transactionalId;
         this.keepsEpoch = keepsEpoch;
         stage = Stage.NEW;
@@ -183,14 +183,14 @@ final class TransactionMachine {
     }
 
     Call commit() {
-        if (repeats(Call.Kind.COMMIT)) return unheard;
+        if (repeats(Call.Kind.COMMIT)) return unreportedCall;
         if (!refusedOffers.isEmpty()) fail(refusedOffers.getFirst().failure().why(), false);
         checkOpen(Call.Kind.COMMIT.toString());
         return start(Call.Kind.COMMIT, Stage.COMMITTING);
     }
 
     Call abort() {
-        if (repeats(Call.Kind.ABORT)) return unheard;
+        if (repeats(Call.Kind.ABORT)) return unreportedCall;
         if (stage != Stage.ABORTABLE) checkOpen(Call.Kind.ABORT.toString());
         giveUp(aborted(), false);
         return start(Call.Kind.ABORT, Stage.ABORTING);
@@ -201,7 +201,7 @@ final class TransactionMachine {
     /// @return the call to wait for, or null
     Call close() {
         if (stage == Stage.OPEN || stage == Stage.ABORTABLE) {
-            unheard = null;
+            unreportedCall = null;
             return abort();
         }
         return stage == Stage.COMMITTING || stage == Stage.ABORTING ? running : null;
@@ -215,26 +215,26 @@ final class TransactionMachine {
 
     /// Notes that the program has received a call's result. It is not called if the program stopped waiting.
     void heard(Call call) {
-        if (call == unheard) unheard = null;
+        if (call == unreportedCall) unreportedCall = null;
         refusedOffers.removeIf(each -> each.call() == call);
     }
 
     private boolean repeats(Call.Kind kind) {
-        return unheard != null && unheard.kind == kind;
+        return unreportedCall != null && unreportedCall.kind == kind;
     }
 
     private Call start(Call.Kind kind, Stage next) {
         stage = next;
         failure = null;
-        unheard = new Call(kind);
-        running = unheard;
-        return unheard;
+        unreportedCall = new Call(kind);
+        running = unreportedCall;
+        return unreportedCall;
     }
 
     private void checkUsable(String what) {
         if (stage == Stage.FATAL || stage == Stage.ABORTABLE) throw earlierFailure();
-        if (unheard != null) {
-            throw new IllegalStateException(what + " cannot be called while the result of " + unheard.kind
+        if (unreportedCall != null) {
+            throw new IllegalStateException(what + " cannot be called while the result of " + unreportedCall.kind
                     + " is unknown: if that call timed out, repeat it");
         }
     }
@@ -351,7 +351,7 @@ final class TransactionMachine {
         running = null;
         // A failed call need not be repeated: later calls report the failure anyway, and an abort must be possible at
         // once.
-        if (result != null) unheard = null;
+        if (result != null) unreportedCall = null;
     }
 
     // These methods handle the requests to coordinators.
@@ -359,9 +359,9 @@ final class TransactionMachine {
     /// Returns the pending effects. It is called after any number of events, once the program has been notified of
     /// them.
     List<TransactionEffect> advance() {
-        if (asked == null) {
-            asked = nextQuestion();
-            if (asked != null) effects.add(new Ask(asked, producerId, producerEpoch, hasOwnEpoch, lastError));
+        if (inFlight == null) {
+            inFlight = nextQuestion();
+            if (inFlight != null) effects.add(new Ask(inFlight, producerId, producerEpoch, hasOwnEpoch, lastError));
             lastError = Errors.NONE;
         }
         if (effects.isEmpty()) return List.of();
@@ -397,9 +397,9 @@ final class TransactionMachine {
     }
 
     void answered(CoordinatorAnswer answer) {
-        Question question = asked;
+        Question question = inFlight;
         assert question != null : "an answer without a question";
-        asked = null;
+        inFlight = null;
         if (answer.isSilence() && !keepsEpoch) isEpochSpoilt = true;
         if (!isAwaited(question)) return;
         if (answer.failure() == null) granted(question, answer);

@@ -20,8 +20,8 @@ final class AssignedLeaders {
     private final ConsumerContext context;
     private List<String> topics = List.of();
     private boolean isStale;
-    private boolean isAsking;
-    private long askedMs = Long.MIN_VALUE / 2;
+    private boolean isRefreshing;
+    private long lastRefreshMs = Long.MIN_VALUE / 2;
 
     AssignedLeaders(ConsumerContext context) {
         this.context = context;
@@ -62,19 +62,19 @@ final class AssignedLeaders {
     }
 
     private void refresh() {
-        long ageMs = context.links().nowMs() - askedMs;
+        long ageMs = context.links().nowMs() - lastRefreshMs;
         boolean isDue = ageMs >= (isStale
                 ? context.backoffMs() : context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS));
-        if (isAsking || !isDue || topics.isEmpty()) return;
-        isAsking = true;
+        if (isRefreshing || !isDue || topics.isEmpty()) return;
+        isRefreshing = true;
         isStale = false;
         context.leaders().refresh(topics).whenComplete((_,
-                failure) -> context.inbox().addForPoll(() -> heard(failure)));
+                failure) -> context.inbox().addForPoll(() -> onMetadataRefreshed(failure)));
     }
 
-    private void heard(Throwable failure) {
-        isAsking = false;
-        askedMs = context.links().nowMs();
+    private void onMetadataRefreshed(Throwable failure) {
+        isRefreshing = false;
+        lastRefreshMs = context.links().nowMs();
         if (failure != null) {
             isStale = true;
             if (failure.getCause() instanceof Refused refused && !CoordinatorFinder.passes(refused)) throw refused;

@@ -108,7 +108,7 @@ final class LeaderSession<R> {
         known = wanted;
         isFetching = true;
         int during = life;
-        ask(fetchRequest(named, forgotten, recordsMax, waitMs), (answer, failure) -> {
+        sendRequest(fetchRequest(named, forgotten, recordsMax, waitMs), (answer, failure) -> {
             isFetching = false;
             fetched(during, (ShareFetchResponse) answer, failure, wanted, sent);
         });
@@ -180,7 +180,7 @@ final class LeaderSession<R> {
                                 .toList())));
         int during = life;
         var heard = new CompletableFuture<Void>();
-        ask(request, (answer, failure) -> {
+        sendRequest(request, (answer, failure) -> {
             acknowledged(during, (ShareAcknowledgeResponse) answer, failure, sent);
             heard.complete(null);
         });
@@ -248,7 +248,7 @@ final class LeaderSession<R> {
         return now;
     }
 
-    private void ask(Request request, BiConsumer<Response, Throwable> heard) {
+    private void sendRequest(Request request, BiConsumer<Response, Throwable> heard) {
         // The request may be queued behind a fetch that waits at the broker.
         long timeoutMs = (long) context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS)
                 + context.settings().get(ConsumerSettings.FETCH_MAX_WAIT_MS);

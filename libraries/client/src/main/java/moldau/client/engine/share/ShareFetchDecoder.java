@@ -55,7 +55,7 @@ final class ShareFetchDecoder<R> {
     private void unpack(ByteBuffer bytes) {
         try (var records = shape.needsContent() ? new Records() : Records.withinHeap()) {
             for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
-            sayUpTo(Long.MAX_VALUE - 1, Handout.GAP);
+            acknowledgeUpTo(Long.MAX_VALUE - 1, Handout.GAP);
         } catch (Malformed malformed) {
             // The batches after the damage cannot be found, so their records are released for another delivery.
             fail(Long.MAX_VALUE - 1, Handout.RELEASE, damaged(malformed.getMessage()));
@@ -67,7 +67,7 @@ final class ShareFetchDecoder<R> {
                 || batch.lastOffset() < Math.max(next, acquired.peek().firstOffset())) {
             return;
         }
-        if (!batch.isLegacy()) sayUpTo(batch.baseOffset() - 1, Handout.GAP);
+        if (!batch.isLegacy()) acknowledgeUpTo(batch.baseOffset() - 1, Handout.GAP);
         try {
             if (checksCrcs && !batch.isIntact()) throw new Malformed("its checksum is wrong");
             records.over(batch);
@@ -85,7 +85,7 @@ final class ShareFetchDecoder<R> {
 
     private void take(Batch batch, Records at) {
         long offset = at.offset();
-        sayUpTo(offset - 1, Handout.GAP);
+        acknowledgeUpTo(offset - 1, Handout.GAP);
         if (offset < next || acquired.isEmpty() || offset < acquired.peek().firstOffset()) return;
         try {
             current.add(offset, shape.of(partition.topicPartition(), batch, at, acquired.peek().deliveryCount()));
@@ -98,7 +98,7 @@ final class ShareFetchDecoder<R> {
     }
 
     /// Acknowledges with `type` the acquired offsets up to `last` that are not in a [Handout] yet.
-    private void sayUpTo(long last, byte type) {
+    private void acknowledgeUpTo(long last, byte type) {
         while (!acquired.isEmpty() && acquired.peek().firstOffset() <= last) {
             long first = Math.max(next, acquired.peek().firstOffset());
             long until = Math.min(last, acquired.peek().lastOffset());
@@ -111,7 +111,7 @@ final class ShareFetchDecoder<R> {
 
     private void fail(long last, byte type, Throwable why) {
         close();
-        sayUpTo(last, type);
+        acknowledgeUpTo(last, type);
         current.fail(why);
         close();
     }

@@ -131,7 +131,7 @@ final class ShareMember {
         var request = request(epoch, epoch == JOINS || hasOtherTopics ? topics : null);
         hasOtherTopics = false;
         coordinator.ask(at, request).whenComplete((answer, failure) -> links.loop().insist(() -> {
-            if (during == life) heard(at, (ShareGroupHeartbeatResponse) answer, failure);
+            if (during == life) handleResponse(at, (ShareGroupHeartbeatResponse) answer, failure);
         }));
     }
 
@@ -141,7 +141,7 @@ final class ShareMember {
                 context.groupId(), id, memberEpoch, names == null || rack.isEmpty() ? null : rack, names);
     }
 
-    private void heard(Endpoint at, ShareGroupHeartbeatResponse answer, Throwable failure) {
+    private void handleResponse(Endpoint at, ShareGroupHeartbeatResponse answer, Throwable failure) {
         isBeating = false;
         short error = failure == null ? answer.errorCode() : Errors.NOT_COORDINATOR;
         if (error == Errors.NONE) {

@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class ShareWorker<R> {
     private static final Logger LOG = LoggerFactory.getLogger(ShareWorker.class);
     /// The longest single wait. Nothing signals the end of a backoff, so the waiting thread checks at this interval.
-    private static final long LOOK_MS = 50;
+    private static final long WAIT_MS_MAX = 50;
     private static final long LEAVE_MS_MAX = 3_000;
 
     private final ConsumerContext context;
@@ -73,7 +73,7 @@ public final class ShareWorker<R> {
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
     private boolean hasFailureToThrow;
-    private int lastAsked = -1;
+    private int lastFetchedBroker = -1;
     /// The acquisition lock timeout from the latest response, and its value at the end of the last poll.
     private int lockMs = -1;
     private int polledLockMs = -1;
@@ -218,7 +218,7 @@ public final class ShareWorker<R> {
                 long leftMs = deadlineMs - links.nowMs();
                 if (leftMs <= 0) return Map.of();
                 beforeWait.run();
-                context.inbox().await(Math.min(leftMs, LOOK_MS));
+                context.inbox().await(Math.min(leftMs, WAIT_MS_MAX));
             }
         } finally {
             polledLockMs = lockMs;
@@ -250,7 +250,7 @@ public final class ShareWorker<R> {
             if (!isOver) fetch(deadlineMs - nowMs);
             else if (sessions.values().stream().noneMatch(LeaderSession::isFetching)) return Map.of();
             beforeWait.run();
-            context.inbox().await(LOOK_MS);
+            context.inbox().await(WAIT_MS_MAX);
         }
     }
 
@@ -307,8 +307,8 @@ public final class ShareWorker<R> {
         boolean isExact = isExact(context.settings());
         // In record_limit mode only one fetch is in flight, and the brokers are used round-robin.
         if (isExact && sessions.values().stream().anyMatch(LeaderSession::isFetching)) return;
-        var brokers = new ArrayList<>(wanted.tailMap(lastAsked + 1).keySet());
-        brokers.addAll(wanted.headMap(lastAsked + 1).keySet());
+        var brokers = new ArrayList<>(wanted.tailMap(lastFetchedBroker + 1).keySet());
+        brokers.addAll(wanted.headMap(lastFetchedBroker + 1).keySet());
         for (int broker : brokers) {
             LeaderSession<R> session =
                     sessions.computeIfAbsent(broker,
@@ -316,7 +316,7 @@ public final class ShareWorker<R> {
             Endpoint at = context.leaders().endpoint(broker);
             if (!session.mayFetch() || at == null) continue;
             counts.fetches.incrementAndGet();
-            lastAsked = broker;
+            lastFetchedBroker = broker;
             int recordsMax = Math.clamp(wantedMax, 1, context.settings().get(ConsumerSettings.MAX_POLL_RECORDS));
             session.fetch(at, wanted.get(broker), recordsMax, waitMs, takeUnsent(broker));
             if (isExact) return;

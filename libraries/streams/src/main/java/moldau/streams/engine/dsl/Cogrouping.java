@@ -24,16 +24,16 @@ final class Cogrouping<K, KR, VOut> {
 
     private final Map<GroupedStream<K, ?>, Aggregator<? super K, ?, VOut>> parts;
     private final Initializer<VOut> initializer;
-    private final String askedName;
+    private final String requestedName;
     private final DslStore store;
     private Long closesAfterMs;
 
     Cogrouping(
             Map<GroupedStream<K, ?>, Aggregator<? super K, ?, VOut>> parts,
-            Initializer<VOut> initializer, String askedName, DslStore store) {
+            Initializer<VOut> initializer, String requestedName, DslStore store) {
         this.parts = parts;
         this.initializer = initializer;
-        this.askedName = askedName;
+        this.requestedName = requestedName;
         this.store = store;
     }
 
@@ -58,13 +58,13 @@ final class Cogrouping<K, KR, VOut> {
         List<GraphStep> steps = new ArrayList<>();
         partitionedByKey.forEach((part, place) -> {
             String name = graph.names.suffixed(
-                    askedName, "-cogroup-agg-" + steps.size(), "COGROUPKSTREAM-AGGREGATE-");
+                    requestedName, "-cogroup-agg-" + steps.size(), "COGROUPKSTREAM-AGGREGATE-");
             Rows<KR, VOut> rows = rows(kind, parts.get(part));
             all.add(rows);
             steps.add(place.then(name, GraphStep.Effect.NONE, (ConnectedStoreProvider) rows, null, null)
                     .step());
         });
-        String merge = graph.names.suffixed(askedName, "-cogroup-merge", "COGROUPKSTREAM-MERGE-");
+        String merge = graph.names.suffixed(requestedName, "-cogroup-merge", "COGROUPKSTREAM-MERGE-");
         GraphStep step = graph.add(steps, new GraphStep(merge, GraphPlace.worker(merge, Stateless.pass())));
         if (closesAfterMs != null) {
             step.closesAfter(closesAfterMs);

@@ -27,15 +27,15 @@ import moldau.streams.state.KeyValueStore;
 final class GroupedStream<K, V> implements KGroupedStream<K, V> {
     private final GraphPlace<K, V> at;
     private final boolean hasNewKeys;
-    private final String askedTopic;
+    private final String requestedTopic;
     /// Later aggregations reuse this step if the application has named the repartition topic.
     private GraphStep repartition;
 
-    /// @param askedTopic name for the repartition topic, if the program gave one
-    GroupedStream(GraphPlace<K, V> at, boolean hasNewKeys, String askedTopic) {
+    /// @param requestedTopic name for the repartition topic, if the program gave one
+    GroupedStream(GraphPlace<K, V> at, boolean hasNewKeys, String requestedTopic) {
         this.at = at;
         this.hasNewKeys = hasNewKeys;
-        this.askedTopic = askedTopic;
+        this.requestedTopic = requestedTopic;
     }
 
     GraphPlace<K, V> at() {
@@ -49,9 +49,9 @@ final class GroupedStream<K, V> implements KGroupedStream<K, V> {
         if (!hasNewKeys) {
             return at;
         }
-        Repartition part = Repartition.of(at.names(), first(askedTopic, storeName), at.keySerde(), at.valueSerde())
-                .named(at.names(), askedTopic != null || isStoreNamed);
-        if (repartition == null || askedTopic == null) {
+        Repartition part = Repartition.of(at.names(), first(requestedTopic, storeName), at.keySerde(), at.valueSerde())
+                .named(at.names(), requestedTopic != null || isStoreNamed);
+        if (repartition == null || requestedTopic == null) {
             repartition = part.step();
         }
         return at.repartitioned(at.graph().add(at.step(), repartition));

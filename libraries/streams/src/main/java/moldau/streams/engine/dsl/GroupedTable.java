@@ -18,14 +18,14 @@ import moldau.streams.state.KeyValueStore;
 /// The implementation of [KGroupedTable].
 final class GroupedTable<K, V> implements KGroupedTable<K, V> {
     private final GraphPlace<K, V> at;
-    private final String askedTopic;
+    private final String requestedTopic;
     /// Later aggregations reuse this step if the application has named the repartition topic.
     private GraphStep repartition;
 
-    /// @param askedTopic name for the repartition topic, if the program gave one
-    GroupedTable(GraphPlace<K, V> at, String askedTopic) {
+    /// @param requestedTopic name for the repartition topic, if the program gave one
+    GroupedTable(GraphPlace<K, V> at, String requestedTopic) {
         this.at = at;
-        this.askedTopic = askedTopic;
+        this.requestedTopic = requestedTopic;
     }
 
     @Override
@@ -66,9 +66,9 @@ final class GroupedTable<K, V> implements KGroupedTable<K, V> {
         String sink = names.suffixed(named.name(), "-sink", "KSTREAM-SINK-");
         String source = names.suffixed(named.name(), "-source", "KSTREAM-SOURCE-");
         String name = names.processor(named, prefix);
-        if (repartition == null || askedTopic == null) {
+        if (repartition == null || requestedTopic == null) {
             repartition = new GroupRepartition<>(sink, source,
-                    first(askedTopic, store) + "-repartition", at.keySerde(), at.valueSerde())
+                    first(requestedTopic, store) + "-repartition", at.keySerde(), at.valueSerde())
                     .step();
         }
         Serde<K> keys = first(asked.keySerde(), at.keySerde());

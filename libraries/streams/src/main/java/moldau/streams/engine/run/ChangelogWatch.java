@@ -65,10 +65,10 @@ final class ChangelogWatch {
         var result = new CompletableFuture<List<Finding>>();
         check = result;
         if (watched.isEmpty()) result.complete(List.of());
-        else application.helpers().start("changelogs-" + application.id(), () -> result.complete(ask(watched)));
+        else application.helpers().start("changelogs-" + application.id(), () -> result.complete(checkLogs(watched)));
     }
 
-    private List<Finding> ask(List<Watched> watched) {
+    private List<Finding> checkLogs(List<Watched> watched) {
         var leaders = new LeaderEpochs(application.admin());
         List<Finding> found = new ArrayList<>();
         try {

@@ -235,7 +235,7 @@ public final class Engine {
 
     /// The global thread cannot be replaced, so its failure shuts the instance down whatever the handler returns.
     private void globalsFailed(Throwable why) {
-        if (application.failure() == null) ask(clientId + "-GlobalStreamThread", why);
+        if (application.failure() == null) callExceptionHandler(clientId + "-GlobalStreamThread", why);
         else fail(application.failure());
         watch.shutDown();
     }
@@ -243,7 +243,7 @@ public final class Engine {
     /// Shuts the instance down after a failure that replacing a thread cannot fix, whatever the handler returns.
     private void fail(Throwable why) {
         synchronized (reporting) {
-            if (!hasReported) ask(clientId, ClientErrors.forProgram(why));
+            if (!hasReported) callExceptionHandler(clientId, ClientErrors.forProgram(why));
             hasReported = true;
         }
         watch.shutDown();
@@ -251,7 +251,7 @@ public final class Engine {
         if (lifecycle.state() == State.PENDING_ERROR) endThreads(!application.clients().isStatic());
     }
 
-    private StreamThreadExceptionResponse ask(String thread, Throwable why) {
+    private StreamThreadExceptionResponse callExceptionHandler(String thread, Throwable why) {
         LOG.error("{} failed: {}", thread, why.getMessage() == null ? why.toString() : why.getMessage(), why);
         try {
             StreamThreadExceptionResponse response = handler.handle(why);
@@ -359,7 +359,7 @@ public final class Engine {
         @Override
         public StreamThreadExceptionResponse failed(TaskLoop thread, Throwable why) {
             failedThreads.increment();
-            if (application.failure() == null) return ask(thread.name(), why);
+            if (application.failure() == null) return callExceptionHandler(thread.name(), why);
             fail(application.failure());
             return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
         }

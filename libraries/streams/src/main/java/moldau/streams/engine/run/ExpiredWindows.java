@@ -26,7 +26,7 @@ final class ExpiredWindows {
     private static final long RECORDS_MIN = 10_000;
     /// How many offsets to inspect. One is not enough, because it may be a transaction marker or a late record.
     private static final long TAIL_OFFSETS = 1_000;
-    private static final long PATIENCE_MS = 2_000;
+    private static final long TIMEOUT_MS = 2_000;
     private static final Duration POLL = Duration.ofMillis(20);
 
     private record Candidate(StreamTask task, String store, long end) {}
@@ -67,7 +67,7 @@ final class ExpiredWindows {
         Set<TopicPartition> unread = new HashSet<>(candidates.keySet());
         consumer.assign(unread);
         candidates.forEach((changelog, its) -> consumer.seek(changelog, its.end - TAIL_OFFSETS));
-        long untilMs = application.world().clock().nowMs() + PATIENCE_MS;
+        long untilMs = application.world().clock().nowMs() + TIMEOUT_MS;
         while (!unread.isEmpty() && application.world().clock().nowMs() < untilMs) {
             for (PolledRecords came : consumer.poll(POLL)) {
                 long time = expiredBefore(candidates.get(came.partition()), came.records());

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 final class FormerMembers {
     private static final Logger LOG = LoggerFactory.getLogger(FormerMembers.class);
     private static final long JOIN_MS = 2_000;
-    private static final long LOOK_MS = 25;
+    private static final long CHECK_INTERVAL_MS = 25;
 
     private FormerMembers() {}
 
@@ -30,7 +30,7 @@ final class FormerMembers {
                 long joined = all.stream().filter(each -> !former.contains(each.id())
                         && each.clientId().startsWith(application.clientId())).count();
                 if (joined >= threads) break;
-                Thread.sleep(LOOK_MS);
+                Thread.sleep(CHECK_INTERVAL_MS);
             }
         } catch (Refused | Unreachable | InterruptedException failure) {
             LOG.debug("The members of {} are not known: {}", application.id(), failure.getMessage());

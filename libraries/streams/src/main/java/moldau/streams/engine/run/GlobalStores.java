@@ -134,12 +134,12 @@ final class GlobalStores implements Runnable {
         else HelperThreads.whenMemoryAllows(() -> filled.completeExceptionally(failure));
     }
 
-    private <T> T ask(String what, Supplier<T> call) {
+    private <T> T callWithRetries(String what, Supplier<T> call) {
         return Outage.ofTasks(application).await(what + " of the global stores' topics", () -> isEnding, call);
     }
 
     private void findInputs() {
-        Map<String, Integer> counts = ask("the partitions", application.topics()::partitions);
+        Map<String, Integer> counts = callWithRetries("the partitions", application.topics()::partitions);
         for (TopologyPlan.GlobalTable each : plan.globalTables()) {
             String store = each.parts().store().name();
             Integer count = counts.get(each.topic());
@@ -216,13 +216,15 @@ final class GlobalStores implements Runnable {
         unusedMs = age.uncheckedMs(nowMs);
         open();
         Map<TopicPartition, Long> starts =
-                ask("the start offsets", () -> application.admin().offsets(inputs.keySet(), Admin.EARLIEST));
-        Map<TopicPartition, Long> ends = ask("the end offsets", () -> reader.endOffsets(inputs.keySet()));
-        Map<String, String> ids = ask("the ids", () -> ChangelogIds.now(application.admin(),
+                callWithRetries("the start offsets",
+                        () -> application.admin().offsets(inputs.keySet(), Admin.EARLIEST));
+        Map<TopicPartition, Long> ends = callWithRetries("the end offsets", () -> reader.endOffsets(inputs.keySet()));
+        Map<String, String> ids = callWithRetries("the ids", () -> ChangelogIds.now(application.admin(),
                 inputs.keySet().stream().map(TopicPartition::topic).distinct().toList()));
         epochs = new ChangelogEpochs(directory);
-        var currentEpochs = ask("the epochs", () -> new LeaderEpochs(application.admin()).current(inputs.keySet()));
-        String objection = ask("the settings", () -> objection(starts, ends, ids, currentEpochs));
+        var currentEpochs =
+                callWithRetries("the epochs", () -> new LeaderEpochs(application.admin()).current(inputs.keySet()));
+        String objection = callWithRetries("the settings", () -> objection(starts, ends, ids, currentEpochs));
         if (objection != null) {
             LOG.warn("The global stores are restored from the beginning of their topics: {}", objection);
             task.closeAndWipe();
@@ -251,7 +253,7 @@ final class GlobalStores implements Runnable {
                 listener.onBatchRestored(input, inputs.get(input), reader.position(input), each.records().size());
             }
             for (TopicPartition each : List.copyOf(counts.keySet())) {
-                if (!ask("the end offsets", () -> hasReached(reader, each, ends.get(each)))) continue;
+                if (!callWithRetries("the end offsets", () -> hasReached(reader, each, ends.get(each)))) continue;
                 listener.onRestoreEnd(each, inputs.get(each), counts.remove(each));
             }
         }

@@ -10,7 +10,7 @@ final class Handover {
     private static final long ANSWER_MS = 5_000;
     /// The interval between rebalances during a handover. They are repeated because Kafka Streams members do not
     /// announce when their state has caught up.
-    private static final long ASK_AGAIN_MS = 3_000;
+    private static final long REBALANCE_INTERVAL_MS = 3_000;
 
     enum Next {
         WORK,
@@ -30,26 +30,26 @@ final class Handover {
         GIVE_UP
     }
 
-    private final long patienceMs;
+    private final long stallTimeoutMs;
     private final long latestMs;
     private long untilMs;
-    private long askAtMs;
+    private long nextRebalanceMs;
     private long answerByMs = Long.MAX_VALUE;
-    private boolean hasAsked;
+    private boolean hasRequested;
     /// The leader's response to the handover request. Null until the first rebalance has completed.
     private Directions.Leave answer;
 
-    /// @param patienceMs how long the handover may go without progress
+    /// @param stallTimeoutMs how long the handover may go without progress
     /// @param limitMs the maximum duration of the handover
-    Handover(long nowMs, long patienceMs, long limitMs) {
-        this.patienceMs = patienceMs;
+    Handover(long nowMs, long stallTimeoutMs, long limitMs) {
+        this.stallTimeoutMs = stallTimeoutMs;
         this.latestMs = Times.sum(nowMs, limitMs);
         progressed(nowMs);
     }
 
     /// Extends the deadline, because other instances have made progress copying state.
     void progressed(long nowMs) {
-        untilMs = Math.min(latestMs, Times.sum(nowMs, patienceMs));
+        untilMs = Math.min(latestMs, Times.sum(nowMs, stallTimeoutMs));
     }
 
     /// Whether the leader has confirmed that the tasks are moving to other instances.
@@ -60,18 +60,18 @@ final class Handover {
     /// @param leave the leader's response, from a rebalance in which the thread announced that it is leaving
     void answered(Directions.Leave leave, long nowMs) {
         answer = leave;
-        askAtMs = nowMs + ASK_AGAIN_MS;
+        nextRebalanceMs = nowMs + REBALANCE_INTERVAL_MS;
     }
 
     /// @param isSettled whether the group's last rebalance has completed
     Next next(long nowMs, boolean isSettled) {
         if (answer == Directions.Leave.GO) return Next.LEAVE;
         if (isAwaited() && nowMs >= untilMs) return Next.LEAVE_EARLY;
-        if (answer == null && hasAsked && nowMs >= Math.min(untilMs, answerByMs)) return Next.LEAVE_UNANSWERED;
+        if (answer == null && hasRequested && nowMs >= Math.min(untilMs, answerByMs)) return Next.LEAVE_UNANSWERED;
         if (answer == Directions.Leave.UNHEARD || nowMs >= untilMs) return Next.GIVE_UP;
-        if (answer != null) return isSettled && nowMs >= askAtMs ? Next.ASK : Next.WORK;
-        if (!hasAsked) answerByMs = nowMs + ANSWER_MS;
-        hasAsked = true;
+        if (answer != null) return isSettled && nowMs >= nextRebalanceMs ? Next.ASK : Next.WORK;
+        if (!hasRequested) answerByMs = nowMs + ANSWER_MS;
+        hasRequested = true;
         return isSettled ? Next.ASK : Next.REST;
     }
 }

@@ -243,7 +243,7 @@ final class InstanceQueries {
                 request.isolationLevel().orElse(isolation));
         StateStore global = globalStores.get().get(name);
         if (global != null) {
-            result.setGlobalResult(ask(global, request, config));
+            result.setGlobalResult(queryStore(global, request, config));
             return result;
         }
         Set<Integer> missing = request.isAllPartitions()
@@ -258,7 +258,7 @@ final class InstanceQueries {
                 result.addResult(partition, QueryResult.forFailure(FailureReason.NOT_ACTIVE,
                         "Partition " + partition + " of " + name + " is not active on this instance"));
             } else {
-                result.addResult(partition, ask(store, request, config));
+                result.addResult(partition, queryStore(store, request, config));
             }
         }
         missing.removeAll(result.getPartitionResults().keySet());
@@ -279,7 +279,7 @@ final class InstanceQueries {
         return isOpening ? new StateQueryResult<>() : query(request, tasks);
     }
 
-    private static <R> QueryResult<R> ask(StateStore store, StateQueryRequest<R> request, QueryConfig config) {
+    private static <R> QueryResult<R> queryStore(StateStore store, StateQueryRequest<R> request, QueryConfig config) {
         try {
             return CommittedReads.query(config.getIsolationLevel(),
                     () -> store.query(request.getQuery(), request.getPositionBound(), config));

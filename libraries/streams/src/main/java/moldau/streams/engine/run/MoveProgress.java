@@ -13,12 +13,12 @@ import org.slf4j.LoggerFactory;
 /// [MoveReporter]s. A copy that cannot keep up with its changelog makes no progress, so a handover always ends.
 final class MoveProgress {
     private static final Logger LOG = LoggerFactory.getLogger(MoveProgress.class);
-    private static final long ASK_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
 
     private final Application application;
     /// The smallest remaining amount that each state transfer has reported so far.
     private final Map<Copy, Long> least = new HashMap<>();
-    private long askAtMs = Long.MIN_VALUE;
+    private long nextCheckMs = Long.MIN_VALUE;
 
     /// Identifies a state transfer. A task's snapshot, measured in bytes, is separate from its changelog, in records.
     private record Copy(TaskId task, boolean isSnapshot) {}
@@ -29,8 +29,8 @@ final class MoveProgress {
 
     /// Whether any state transfer has begun or advanced since the last call.
     boolean hasAdvanced(long nowMs) {
-        if (nowMs < askAtMs) return false;
-        askAtMs = nowMs + ASK_MS;
+        if (nowMs < nextCheckMs) return false;
+        nextCheckMs = nowMs + CHECK_INTERVAL_MS;
         boolean hasAdvanced = false;
         try {
             long wallMs = application.world().clock().wallMs();

@@ -56,13 +56,13 @@ final class MoveReporter {
             do {
                 Thread.sleep(EVERY_MS);
                 note(noted);
-            } while (goesOn(noted));
+            } while (keepRunning(noted));
         } catch (InterruptedException _) {
             LOG.debug("The progress reports in {} could not be deleted, and will expire", group);
         }
     }
 
-    private synchronized boolean goesOn(Set<TopicPartition> noted) {
+    private synchronized boolean keepRunning(Set<TopicPartition> noted) {
         if (!isOver && !(moves.isEmpty() && noted.isEmpty())) return true;
         thread = null;
         return false;

@@ -244,7 +244,7 @@ final class RecordSender implements AutoCloseable {
         String topic = sent.event().topic();
         Response response;
         try {
-            response = ask(sent, why);
+            response = callExceptionHandler(sent, why);
         } catch (Throwable broken) {
             StreamsException failed = new StreamsException("The production exception handler failed for a record of"
                     + " task " + task + " that topic " + topic + " did not take: " + broken, broken, task);
@@ -290,7 +290,7 @@ final class RecordSender implements AutoCloseable {
     }
 
     /// Calls the production exception handler, which may return null.
-    private Response ask(SentRecord sent, KafkaException why) {
+    private Response callExceptionHandler(SentRecord sent, KafkaException why) {
         RecordOrigin origin = sent.origin() != null ? sent.origin() : RecordOrigin.at(-1);
         return handler.handleError(new FailureSite(origin, sent.sink(), sent.task(), null),
                 ProducerRecords.of(sent.event()), why);

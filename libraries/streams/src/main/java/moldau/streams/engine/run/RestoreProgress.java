@@ -15,7 +15,7 @@ final class RestoreProgress {
     private final String thread;
     private final Clock clock;
     private List<ChangelogRestore> restoringThen = List.of();
-    private long toldAtMs;
+    private long lastReportMs;
     private long lastCount;
 
     RestoreProgress(String thread, Clock clock) {
@@ -27,14 +27,14 @@ final class RestoreProgress {
         List<ChangelogRestore> restoring =
                 replays.stream().filter(each -> each.held.stage == HeldTask.Stage.RESTORING).toList();
         long nowMs = clock.nowMs();
-        boolean isDue = nowMs - toldAtMs >= EVERY_MS;
+        boolean isDue = nowMs - lastReportMs >= EVERY_MS;
         // A rate can be measured only while the same changelogs are read.
         boolean isSame = restoring.equals(restoringThen);
         if (isSame && !isDue) return;
         long count = restoring.stream().mapToLong(each -> each.count).sum();
-        if (isSame) log(restoring, (count - lastCount) * 1_000 / (nowMs - toldAtMs));
+        if (isSame) log(restoring, (count - lastCount) * 1_000 / (nowMs - lastReportMs));
         restoringThen = restoring;
-        toldAtMs = nowMs;
+        lastReportMs = nowMs;
         lastCount = count;
     }
 

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Periodically writes snapshots of this instance's running tasks to `moldau.snapshot.dir`, until it is interrupted.
 final class SnapshotArchiver implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchiver.class);
-    private static final long LOOK_MS = 1_000;
+    private static final long CHECK_INTERVAL_MS = 1_000;
 
     private final Application application;
     private final SnapshotExchange exchange;
@@ -37,7 +37,7 @@ final class SnapshotArchiver implements Runnable {
     public void run() {
         try {
             while (true) {
-                Thread.sleep(Math.min(intervalMs, LOOK_MS));
+                Thread.sleep(Math.min(intervalMs, CHECK_INTERVAL_MS));
                 Set<TaskId> running = open.get().stream().filter(each -> each.isRunning() && !each.files().isEmpty())
                         .map(OpenTask::id).collect(Collectors.toSet());
                 lastAtMs.keySet().retainAll(running);

@@ -60,7 +60,7 @@ final class SnapshotExchange implements SnapshotSource {
     private final Map<Object, Set<TaskId>> wanted = new HashMap<>();
     private final Map<TaskId, Long> installedAtMs = new HashMap<>();
     /// Work on a task's files in the background, during which no snapshot is fetched for it.
-    private final Map<TaskId, Future<?>> chores = new HashMap<>();
+    private final Map<TaskId, Future<?>> backgroundWork = new HashMap<>();
     /// Tasks that restore from their changelogs, and keep a part of a snapshot in case its source comes back.
     private final Set<TaskId> brokenOff = new HashSet<>();
     private Supplier<List<OpenTask>> open;
@@ -234,7 +234,7 @@ final class SnapshotExchange implements SnapshotSource {
     /// Deletes a task's partial snapshot, because its stores have caught up from their changelogs.
     synchronized void caughtUp(TaskId task) {
         if (!brokenOff.remove(task)) return;
-        chores.put(task, submit(() -> {
+        backgroundWork.put(task, submit(() -> {
             try {
                 Trees.delete(folder.incoming(task));
             } catch (IOException failure) {
@@ -277,8 +277,8 @@ final class SnapshotExchange implements SnapshotSource {
         }
         long nowMs = application.world().clock().nowMs();
         installedAtMs.values().removeIf(each -> nowMs - each > DISTRUST_MS);
-        chores.values().removeIf(Future::isDone);
-        if (installedAtMs.containsKey(task) || chores.containsKey(task)) return null;
+        backgroundWork.values().removeIf(Future::isDone);
+        if (installedAtMs.containsKey(task) || backgroundWork.containsKey(task)) return null;
         job = new SnapshotJob(application, this, task, changelogs, inputs);
         jobs.put(task, job);
         threads.execute(job);
@@ -301,7 +301,7 @@ final class SnapshotExchange implements SnapshotSource {
         new ChangelogEpochs(own).forget();
         synchronized (this) {
             installedAtMs.put(task, application.world().clock().nowMs());
-            chores.put(task, submit(() -> sync(task, files)));
+            backgroundWork.put(task, submit(() -> sync(task, files)));
         }
     }
 

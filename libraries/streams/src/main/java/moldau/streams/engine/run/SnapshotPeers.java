@@ -16,14 +16,14 @@ import org.slf4j.LoggerFactory;
 final class SnapshotPeers {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotPeers.class);
     /// The minimum interval between requests to describe the group, across all callers.
-    private static final long ASK_MS = 100;
+    private static final long DESCRIBE_INTERVAL_MS = 100;
     /// How long a lookup waits for a rebalance to complete.
     private static final long REBALANCE_MS = 3_000;
 
     private final Application application;
     private List<Census.Process> known = List.of();
     private boolean isCurrent;
-    private long askAtMs = Long.MIN_VALUE;
+    private long nextDescribeMs = Long.MIN_VALUE;
 
     /// @param address not resolved yet
     record Peer(InetSocketAddress address, String certificate) {
@@ -43,11 +43,11 @@ final class SnapshotPeers {
         long sinceMs = application.world().clock().nowMs();
         while (true) {
             synchronized (this) {
-                look();
+                refreshMembers();
                 if (known.stream().anyMatch(each -> each.announcement().certificate().equals(certificate))) return true;
-                if (hasLookedSince(sinceMs)) return false;
+                if (hasRefreshedSince(sinceMs)) return false;
             }
-            Thread.sleep(ASK_MS);
+            Thread.sleep(DESCRIBE_INTERVAL_MS);
         }
     }
 
@@ -56,11 +56,11 @@ final class SnapshotPeers {
         long sinceMs = application.world().clock().nowMs();
         while (true) {
             synchronized (this) {
-                look();
+                refreshMembers();
                 List<Peer> found = known(task);
-                if (!found.isEmpty() || hasLookedSince(sinceMs)) return found;
+                if (!found.isEmpty() || hasRefreshedSince(sinceMs)) return found;
             }
-            Thread.sleep(ASK_MS);
+            Thread.sleep(DESCRIBE_INTERVAL_MS);
         }
     }
 
@@ -80,8 +80,9 @@ final class SnapshotPeers {
     }
 
     /// Whether the group has been described successfully since this time, or the wait for that has timed out.
-    private boolean hasLookedSince(long sinceMs) {
-        return isCurrent && askAtMs - ASK_MS >= sinceMs || application.world().clock().nowMs() - sinceMs > REBALANCE_MS;
+    private boolean hasRefreshedSince(long sinceMs) {
+        return isCurrent && nextDescribeMs - DESCRIBE_INTERVAL_MS >= sinceMs
+                || application.world().clock().nowMs() - sinceMs > REBALANCE_MS;
     }
 
     private List<Peer> known(TaskId task) {
@@ -103,8 +104,8 @@ final class SnapshotPeers {
         return port > 0xFFFF ? null : InetSocketAddress.createUnresolved(host, port);
     }
 
-    private void look() {
-        if (application.world().clock().nowMs() < askAtMs) return;
+    private void refreshMembers() {
+        if (application.world().clock().nowMs() < nextDescribeMs) return;
         isCurrent = false;
         try {
             List<Census.Process> now = census().processes();
@@ -113,7 +114,7 @@ final class SnapshotPeers {
         } catch (Refused | Unreachable | Malformed failure) {
             LOG.debug("The members of {} are not known just now: {}", application.id(), failure.getMessage());
         }
-        askAtMs = application.world().clock().nowMs() + ASK_MS;
+        nextDescribeMs = application.world().clock().nowMs() + DESCRIBE_INTERVAL_MS;
     }
 
     private Census census() {

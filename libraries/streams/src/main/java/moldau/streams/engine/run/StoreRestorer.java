@@ -30,8 +30,8 @@ import moldau.streams.processor.TaskId;
 /// continuously for standby tasks.
 final class StoreRestorer implements AutoCloseable {
     /// The offsets up to which changelogs are read are refreshed once per commit interval, clamped to these bounds.
-    private static final long ASK_MS_MIN = 200;
-    private static final long ASK_MS_MAX = 5_000;
+    private static final long REFRESH_MS_MIN = 200;
+    private static final long REFRESH_MS_MAX = 5_000;
     /// How many records a standby store receives between checkpoints, which custom stores need.
     private static final long CHECKPOINT_RECORDS = 100_000;
     private static final long FEW_RECORDS = 500;
@@ -49,7 +49,7 @@ final class StoreRestorer implements AutoCloseable {
     private final Map<TopicPartition, Long> applied = new ConcurrentHashMap<>();
     /// Whether standby tasks were added or found lagging, and have not yet been reported as caught up.
     private boolean isCatchingUp;
-    private long askAtMs;
+    private long nextRefreshMs;
 
     StoreRestorer(Application application, TaskConsumer consumer, String thread, ThreadMeters meters) {
         this.meters = meters;
@@ -113,10 +113,10 @@ final class StoreRestorer implements AutoCloseable {
         return strange;
     }
 
-    private void askInTime() {
+    private void maybeRefreshOffsets() {
         long nowMs = application.world().clock().nowMs();
-        if (nowMs < askAtMs) return;
-        askAtMs = nowMs + Math.clamp(application.config().commitIntervalMs(), ASK_MS_MIN, ASK_MS_MAX);
+        if (nowMs < nextRefreshMs) return;
+        nextRefreshMs = nowMs + Math.clamp(application.config().commitIntervalMs(), REFRESH_MS_MIN, REFRESH_MS_MAX);
         followCommits();
         followEnds();
     }
@@ -232,7 +232,7 @@ final class StoreRestorer implements AutoCloseable {
     /// @return whether the poll returned records
     boolean step(Duration timeout) {
         if (replays.isEmpty()) return false;
-        askInTime();
+        maybeRefreshOffsets();
         long fromNanos = application.world().clock().nowNanos();
         List<PolledRecords> came = consumer.poll(timeout);
         meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);

@@ -57,7 +57,7 @@ final class StreamsGroupMember implements GroupMember {
     private final Map<Byte, Long> statusSinceMs = new HashMap<>();
     private final Map<Byte, String> logged = new HashMap<>();
     private long refusedSinceMs = -1;
-    private boolean hasSaidItWaits;
+    private boolean hasLoggedWaiting;
 
     /// Thrown if the cluster or the existing group does not support the streams protocol.
     static final class NotTaken extends RuntimeException {
@@ -236,8 +236,8 @@ final class StreamsGroupMember implements GroupMember {
                         + ")"));
             }
         } else if (error == Errors.UNRELEASED_INSTANCE_ID) {
-            if (!hasSaidItWaits) LOG.warn("A thread waits to join group {}: {}", context.groupId(), words);
-            hasSaidItWaits = true;
+            if (!hasLoggedWaiting) LOG.warn("A thread waits to join group {}: {}", context.groupId(), words);
+            hasLoggedWaiting = true;
         } else if (error != Errors.INVALID_REQUEST || !mayPass) {
             sender.fail(new Refused(error, "group " + context.groupId(), words));
         }

@@ -14,29 +14,29 @@ final class TopicWatch {
 
     private final Application application;
     private final Map<String, Integer> assigned;
-    private volatile boolean isAsking;
+    private volatile boolean isChecking;
     private volatile boolean hasChanged;
-    private long askAtMs;
+    private long nextCheckMs;
 
     /// @param assigned each topic's partition count at the time of the assignment
     TopicWatch(Application application, Map<String, Integer> assigned) {
         this.application = application;
         this.assigned = Map.copyOf(assigned);
-        this.askAtMs = application.world().clock().nowMs() + EVERY_MS;
+        this.nextCheckMs = application.world().clock().nowMs() + EVERY_MS;
     }
 
     /// Whether a change has been detected. Periodically starts a metadata request in the background, and never blocks.
     boolean hasChanged() {
         long nowMs = application.world().clock().nowMs();
-        if (nowMs >= askAtMs && !isAsking && !assigned.isEmpty()) {
-            askAtMs = nowMs + EVERY_MS;
-            isAsking = true;
-            application.helpers().start("topics-" + application.id(), this::ask);
+        if (nowMs >= nextCheckMs && !isChecking && !assigned.isEmpty()) {
+            nextCheckMs = nowMs + EVERY_MS;
+            isChecking = true;
+            application.helpers().start("topics-" + application.id(), this::checkTopics);
         }
         return hasChanged;
     }
 
-    private void ask() {
+    private void checkTopics() {
         try {
             for (var topic : application.admin().links().metadata(List.copyOf(assigned.keySet()), false).topics()) {
                 boolean isGone = topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
@@ -50,7 +50,7 @@ final class TopicWatch {
         } catch (RuntimeException silent) {
             LOG.debug("The topics of {} could not be checked", application.id(), silent);
         } finally {
-            isAsking = false;
+            isChecking = false;
         }
     }
 }

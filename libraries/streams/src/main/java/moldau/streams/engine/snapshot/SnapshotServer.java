@@ -41,9 +41,9 @@ public final class SnapshotServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotServer.class);
     private static final int CALLS_MAX = 16;
     /// The time within which a client must prove that it is a group member.
-    private static final int GREETING_MS = 10_000;
-    private static final int LOOK_MS = 1_000;
-    private static final int FINISH_LOOK_MS = 50;
+    private static final int HANDSHAKE_TIMEOUT_MS = 10_000;
+    private static final int CHECK_INTERVAL_MS = 1_000;
+    private static final int FINISH_CHECK_INTERVAL_MS = 50;
 
     private final ServerSocket listener;
     private final MemberCertificate own;
@@ -63,7 +63,7 @@ public final class SnapshotServer implements AutoCloseable {
         this.allowance = new ByteAllowance(bytesPerSecond, System.nanoTime());
         this.listener = new ServerSocket();
         try {
-            listener.setSoTimeout(LOOK_MS);
+            listener.setSoTimeout(CHECK_INTERVAL_MS);
             listener.bind(address);
         } catch (IOException failure) {
             listener.close();
@@ -101,7 +101,7 @@ public final class SnapshotServer implements AutoCloseable {
         } catch (IOException failure) {
             if (listener.isClosed()) return;
             LOG.warn("A snapshot connection could not be accepted: {}", failure.toString());
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MS));
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MS));
         }
     }
 
@@ -116,7 +116,7 @@ public final class SnapshotServer implements AutoCloseable {
         oldest.hangUp();
         try {
             // A connection counts against the limit until its thread has ended, which bounds the number of threads.
-            oldest.thread.join(LOOK_MS);
+            oldest.thread.join(CHECK_INTERVAL_MS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -138,7 +138,7 @@ public final class SnapshotServer implements AutoCloseable {
             this.source = source;
             this.folder = folder;
             this.thread = threads.newThread(this::run);
-            allow(GREETING_MS);
+            allow(HANDSHAKE_TIMEOUT_MS);
         }
 
         private void allow(long ms) {
@@ -252,7 +252,7 @@ public final class SnapshotServer implements AutoCloseable {
                         each.hangUp();
                     }
                 }
-                Thread.sleep(FINISH_LOOK_MS);
+                Thread.sleep(FINISH_CHECK_INTERVAL_MS);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -274,7 +274,7 @@ public final class SnapshotServer implements AutoCloseable {
         try {
             stopAccepting();
             for (Call each : calls) each.hangUp();
-            for (Call each : calls) each.thread.join(GREETING_MS);
+            for (Call each : calls) each.thread.join(HANDSHAKE_TIMEOUT_MS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -117,7 +117,7 @@ final class CachedEntries {
 
     /// @return null if the key has no value; [#UNKNOWN] on a cache miss, when the inner store must be read
     synchronized byte[] read(Bytes key) {
-        if (CommittedReads.areAsked()) return UNKNOWN;
+        if (CommittedReads.areRequested()) return UNKNOWN;
         boolean isHere = entries.find(key.get());
         meters.cacheRead(isHere);
         if (isHere) return entries.value();
@@ -127,7 +127,7 @@ final class CachedEntries {
 
     /// Returns the input position of the cached writes, which may be ahead of the inner store's.
     synchronized Position position() {
-        return CommittedReads.areAsked() ? Position.emptyPosition() : progress.position();
+        return CommittedReads.areRequested() ? Position.emptyPosition() : progress.position();
     }
 
     synchronized boolean isFlushed() {
@@ -366,7 +366,7 @@ final class CachedEntries {
 
     /// The sessions of a key, deleted ones too, by their end and start.
     synchronized List<Session> sessions(Bytes key) {
-        if (CommittedReads.areAsked()) return List.of();
+        if (CommittedReads.areRequested()) return List.of();
         List<Session> found = new ArrayList<>(2);
         for (boolean isFirst = true; entries.findRelative(key.get(), isFirst); isFirst = false) {
             found.add(new Session(entries.numberInKey(Long.BYTES), entries.numberInKey(SessionKey.SUFFIX_BYTES),
@@ -381,7 +381,7 @@ final class CachedEntries {
 
     /// Returns the written entries whose keys match, unsorted. The value of a deleted key is null.
     synchronized List<KeyValue<byte[], byte[]>> changes(Predicate<byte[]> wanted) {
-        if (CommittedReads.areAsked()) return List.of();
+        if (CommittedReads.areRequested()) return List.of();
         List<KeyValue<byte[], byte[]>> found = new ArrayList<>();
         for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
             entries.look(at);
@@ -399,7 +399,7 @@ final class CachedEntries {
     /// @param from inclusive; null for no lower bound
     /// @param to null for no upper bound
     synchronized InOrder range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        if (CommittedReads.areAsked()) return new InOrder(new SortedKeys().walk(null, null, true, false));
+        if (CommittedReads.areRequested()) return new InOrder(new SortedKeys().walk(null, null, true, false));
         if (sorted == null) {
             sorted = new SortedKeys();
             for (int at = entries.first(); at != NOWHERE; at = entries.next()) {

@@ -16,19 +16,19 @@ public final class CommittedReads {
     private static final ScopedValue<Boolean> WITHIN = ScopedValue.newInstance();
     /// Spares applications without such queries the scoped-value lookup. It need not be volatile, because a querying
     /// thread sets it itself.
-    private static boolean isEverAsked;
+    private static boolean wasEverRequested;
 
     private CommittedReads() {}
 
     /// Whether the current thread is inside a `READ_COMMITTED` query.
-    public static boolean areAsked() {
-        return isEverAsked && WITHIN.isBound();
+    public static boolean areRequested() {
+        return wasEverRequested && WITHIN.isBound();
     }
 
     /// @param read must finish reading before it returns, because the isolation level applies only during the call
     public static <R> R call(IsolationLevel level, Supplier<R> read) {
         if (level != IsolationLevel.READ_COMMITTED) return read.get();
-        isEverAsked = true;
+        wasEverRequested = true;
         return ScopedValue.where(WITHIN, true).call(read::get);
     }
 

@@ -26,8 +26,9 @@ final class DiskMemory {
     private static final long BYTES_MIN = 1 << 20;
     /// The fraction of the cache that is prioritized for indexes and filters, which every lookup needs.
     private static final double INDEX_SHARE = 0.3;
-    /// Memtable sizes are checked whenever 1/LOOKS of their budget has been written. They grow by several times that.
-    private static final int LOOKS = 64;
+    /// Memtable sizes are checked whenever 1/CHECKS_PER_BUDGET of their budget has been written. They grow by
+    /// several times that.
+    private static final int CHECKS_PER_BUDGET = 64;
     private static DiskMemory shared;
 
     private final long bound;
@@ -117,7 +118,7 @@ final class DiskMemory {
     /// Called after each write. If memtables exceed three quarters of their budget, the writer flushes the largest
     /// ones.
     void wrote(long bytes) {
-        if (writtenBytes.addAndGet(bytes) < memtableBytesMax / LOOKS) return;
+        if (writtenBytes.addAndGet(bytes) < memtableBytesMax / CHECKS_PER_BUDGET) return;
         synchronized (this) {
             writtenBytes.set(0);
             freed.trimIfDue();

@@ -136,7 +136,7 @@ final class DiskSegments implements DiskDatabases {
 
     /// Returns the earliest time that is within the retention.
     long live() {
-        return (CommittedReads.areAsked() ? committedMs : observedMs) - shownMs;
+        return (CommittedReads.areRequested() ? committedMs : observedMs) - shownMs;
     }
 
     /// Advances the store's observed stream time.
@@ -189,7 +189,7 @@ final class DiskSegments implements DiskDatabases {
     }
 
     private NavigableMap<Long, DiskDatabase> shown() {
-        return CommittedReads.areAsked() ? all() : segments;
+        return CommittedReads.areRequested() ? all() : segments;
     }
 
     /// Entries of all databases that may have entries of these times, one after the other.

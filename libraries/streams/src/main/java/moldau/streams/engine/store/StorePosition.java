@@ -74,7 +74,7 @@ public final class StorePosition {
     }
 
     synchronized Position position() {
-        if (committed != null && CommittedReads.areAsked()) return committed.copy();
+        if (committed != null && CommittedReads.areRequested()) return committed.copy();
         settle();
         return position.copy();
     }

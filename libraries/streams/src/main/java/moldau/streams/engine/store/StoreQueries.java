@@ -32,8 +32,8 @@ final class StoreQueries<R> {
 
     QueryResult<R> answer(Query<R> query) {
         PositionedRead read = new PositionedRead(store.inner(), query);
-        boolean skipsCache = PositionedRead.skipsCache(query) || CommittedReads.areAsked();
-        QueryResult<R> result = withinBound(read::position, skipsCache, () -> ask(query, read));
+        boolean skipsCache = PositionedRead.skipsCache(query) || CommittedReads.areRequested();
+        QueryResult<R> result = withinBound(read::position, skipsCache, () -> runQuery(query, read));
         if (config.isCollectExecutionInfo()) {
             result.addExecutionInfo("Handled in " + store.getClass() + " of store " + store.name());
         }
@@ -51,10 +51,10 @@ final class StoreQueries<R> {
         return result;
     }
 
-    private QueryResult<R> ask(Query<R> query, PositionedRead read) {
+    private QueryResult<R> runQuery(Query<R> query, PositionedRead read) {
         try {
             Object answer = store.answer(query, read);
-            if (answer == UNKNOWN) return askInnermost(store, query);
+            if (answer == UNKNOWN) return queryInnermost(store, query);
             // A closing task drops its cache and then its entries, so a read during the close may be incomplete.
             if (!store.isOpen() || !isReached(read.position())) {
                 if (answer instanceof Iterator<?> && answer instanceof AutoCloseable entries) entries.close();
@@ -74,8 +74,8 @@ final class StoreQueries<R> {
 
     /// Passes an unknown query to the innermost store, which may be a custom store that supports it. That store must
     /// satisfy the position bound without the cache.
-    private QueryResult<R> askInnermost(StateStore outer, Query<R> query) {
-        if (outer instanceof Layer layer) return askInnermost(layer.inner(), query);
+    private QueryResult<R> queryInnermost(StateStore outer, Query<R> query) {
+        if (outer instanceof Layer layer) return queryInnermost(layer.inner(), query);
         return withinBound(outer::getPosition, true, () -> outer.query(query, bound, config));
     }
 

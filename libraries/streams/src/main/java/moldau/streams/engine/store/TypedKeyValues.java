@@ -155,11 +155,11 @@ class TypedKeyValues<K, E, V>
         @SuppressWarnings("unchecked")
         Query<Object> asked = (Query<Object>) query;
         return switch ((Object) asked) {
-            case KeyQuery<?, ?> one -> format.value(ask(one.getKey(), read));
+            case KeyQuery<?, ?> one -> format.value(queryKey(one.getKey(), read));
             case TimestampedKeyQuery<?, ?> one when format.layout() != ValueLayout.PLAIN ->
-                    timestamped(ask(one.key(), read));
+                    timestamped(queryKey(one.key(), read));
             case TimestampedKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS ->
-                    record(one.key(), ask(one.key(), read));
+                    record(one.key(), queryKey(one.key(), read));
             case RangeQuery<?, ?> range -> new Mapped<>(range(range.getLowerBound(),
                     range.getUpperBound(), range.resultOrder(), read), keys::read, format::value);
             case TimestampedRangeQuery<?, ?> range when format.layout() != ValueLayout.PLAIN ->
@@ -174,7 +174,7 @@ class TypedKeyValues<K, E, V>
     }
 
     @SuppressWarnings("unchecked")
-    private byte[] ask(Object key, PositionedRead read) {
+    private byte[] queryKey(Object key, PositionedRead read) {
         Bytes bytes = keys.write((K) key);
         return read.of(() -> ((KeyValueStore<Bytes, byte[]>) read.source()).get(bytes));
     }

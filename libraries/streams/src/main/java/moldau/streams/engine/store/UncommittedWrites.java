@@ -39,7 +39,7 @@ final class UncommittedWrites {
 
     /// Returns a copy of the key's buffered write, or null if there is none.
     synchronized Change get(byte[] key) {
-        if (bytes == 0 || CommittedReads.areAsked()) return null;
+        if (bytes == 0 || CommittedReads.areRequested()) return null;
         if (changes == null) return packed.find(key) ? new Change(packed.value(), ranges, null) : null;
         Change change = changes.get(Bytes.wrap(key));
         return change == null ? null : new Change(copy(change.value), ranges, null);
@@ -81,7 +81,7 @@ final class UncommittedWrites {
 
     /// Estimates the change in the number of keys, assuming that every put adds a key and every delete removes one.
     synchronized long addedKeys() {
-        return CommittedReads.areAsked() ? 0 : addedKeys;
+        return CommittedReads.areRequested() ? 0 : addedKeys;
     }
 
     /// Passes on the last write of each key, in approximate key order, which makes memtable inserts much cheaper.
@@ -113,7 +113,7 @@ final class UncommittedWrites {
     /// @param to null is no bound
     /// @return null if there are none
     synchronized Iterator<KeyValue<Bytes, byte[]>> range(byte[] from, byte[] to, boolean backwards) {
-        if (CommittedReads.areAsked()) return null;
+        if (CommittedReads.areRequested()) return null;
         if (bytes == 0 || from != null && to != null && Arrays.compareUnsigned(from, to) > 0) return null;
         if (changes == null) unpack();
         NavigableMap<Bytes, Change> part = changes;

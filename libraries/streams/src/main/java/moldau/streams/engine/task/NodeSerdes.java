@@ -12,17 +12,17 @@ import moldau.streams.errors.StreamsException;
 record NodeSerdes(StreamTask task, String node) {
     @SuppressWarnings("unchecked")
     Serializer<Object> serializer(Serializer<?> given, boolean isKey) {
-        Object found = told(given != null ? given : fallback(isKey).serializer());
+        Object found = withTaskDefaults(given != null ? given : fallback(isKey).serializer());
         return (Serializer<Object>) found;
     }
 
     @SuppressWarnings("unchecked")
     Deserializer<Object> deserializer(Deserializer<?> given, boolean isKey) {
-        Object found = told(given != null ? given : fallback(isKey).deserializer());
+        Object found = withTaskDefaults(given != null ? given : fallback(isKey).deserializer());
         return (Deserializer<Object>) found;
     }
 
-    private Object told(Object made) {
+    private Object withTaskDefaults(Object made) {
         if (made instanceof TakesDefaults wrapping) {
             wrapping.defaults(task.stores::keySerde, task.stores::valueSerde);
             wrapping.application(task.stores.applicationId());

@@ -411,7 +411,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public boolean isOnTaskThread() {
-        return task.now.worker == Thread.currentThread() && !CommittedReads.areAsked();
+        return task.now.worker == Thread.currentThread() && !CommittedReads.areRequested();
     }
 
     @Override

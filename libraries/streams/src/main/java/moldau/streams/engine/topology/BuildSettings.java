@@ -24,7 +24,7 @@ public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boole
 
     /// Returns the defaults, for a topology that is built without a `TopologyConfig`.
     public static BuildSettings none() {
-        return new BuildSettings(null, null, false, FormerNames.areAskedFor(Map.of()), false, Map.of());
+        return new BuildSettings(null, null, false, FormerNames.areRequested(Map.of()), false, Map.of());
     }
 
     public static BuildSettings of(TopologyConfig config) {
@@ -35,7 +35,7 @@ public record BuildSettings(String topologyName, ProcessorWrapper wrapper, boole
         return new BuildSettings(config.topologyName,
                 config.getConfiguredInstance(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG, ProcessorWrapper.class),
                 config.ensureExplicitInternalResourceNaming,
-                FormerNames.areAskedFor(given),
+                FormerNames.areRequested(given),
                 TopologyConfig.InternalConfig.getBoolean(
                         given, TopologyConfig.InternalConfig.ENABLE_PROCESS_PROCESSVALUE_FIX, false),
                 choosesStores ? given : Map.of());

@@ -33,7 +33,7 @@ public final class FormerNames {
 
     /// Whether the settings request the first release's names. The system property of the same name works too, and
     /// needs no code change.
-    static boolean areAskedFor(Map<String, ?> settings) {
+    static boolean areRequested(Map<String, ?> settings) {
         return FORMER.equals(choice(settings));
     }
 
@@ -72,7 +72,7 @@ public final class FormerNames {
     void checkNotTooLate(TopologyDraft draft, StreamsConfig config) {
         boolean differ = Stream.concat(draft.stores().keySet().stream(), draft.repartitionTopics().keySet().stream())
                 .anyMatch(name -> !name.equals(of(name)));
-        if (differ && areAskedFor(config.originals())) {
+        if (differ && areRequested(config.originals())) {
             throw new ConfigException(SETTING, FORMER, "the topology was built without it, and has its names already."
                     + " Give the settings to new StreamsBuilder(new TopologyConfig(new StreamsConfig(settings))), or"
                     + " start the program with -D" + SETTING + "=" + FORMER);

@@ -30,7 +30,7 @@ public final class MemberConnections {
     private static final int SLACK_MS = 1_000;
     /// How often a removal is reconsidered while no other member is connected. A tick that is later than this shows
     /// that the broker itself has stalled, and may have unread heartbeats.
-    private static final int LOOK_MS = 500;
+    private static final int CHECK_INTERVAL_MS = 500;
     /// The other members are told to send their next heartbeat this long after an expected removal.
     private static final int AFTER_REMOVAL_MS = 50;
     private static final int SWEEP_COUNT_MIN = 64;
@@ -74,7 +74,7 @@ public final class MemberConnections {
         /// For how long it had been disconnected when it last became connected.
         long awayMs;
         long intervalMs = HeartbeatGaps.UNKNOWN;
-        int toldIntervalMs;
+        int announcedIntervalMs;
         boolean keepsSession;
         long deadlineMs = Machine.NEVER;
 
@@ -93,13 +93,13 @@ public final class MemberConnections {
 
     /// A classic member joins. It owes no heartbeats until it asks for its assignment.
     public void joined(Caller caller, String groupId, String memberId) {
-        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
+        if (!(recordContact(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
         contact.gaps.joined();
         contact.intervalMs = contact.gaps.intervalMs();
     }
 
     public void synced(Caller caller, String groupId, String memberId) {
-        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
+        if (!(recordContact(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
         contact.gaps.synced(caller.nowMs());
         contact.intervalMs = contact.gaps.intervalMs();
     }
@@ -108,7 +108,7 @@ public final class MemberConnections {
     ///
     /// @param keepsSession whether the member asks for its whole session from now on; it may be of any protocol
     public void beat(Caller caller, String groupId, String memberId, boolean keepsSession) {
-        if (heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact) {
+        if (recordContact(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact) {
             contact.gaps.beat(caller.nowMs());
             contact.intervalMs = contact.gaps.intervalMs();
         }
@@ -128,20 +128,20 @@ public final class MemberConnections {
     public int paced(Caller caller, String groupId, String memberId, int intervalMs, boolean isFixed) {
         Group group = groups.get(groupId);
         GroupType protocol = group == null ? GroupType.CONSUMER : group.type();
-        if (!(heard(caller, groupId, memberId, protocol) instanceof Contact contact)) return intervalMs;
+        if (!(recordContact(caller, groupId, memberId, protocol) instanceof Contact contact)) return intervalMs;
         boolean hastens = !isFixed && caller.connection().reconnectsAtOnce()
                 && policy.terms(groupId, protocol).hastensHeartbeats();
         int toldMs = hastens ? Math.min(intervalMs, HASTENED_INTERVAL_MS) : intervalMs;
         // Expect the longer of the two intervals, because the member keeps the previous one if this response is lost.
-        contact.intervalMs = Math.max(toldMs, contact.toldIntervalMs);
-        contact.toldIntervalMs = toldMs;
+        contact.intervalMs = Math.max(toldMs, contact.announcedIntervalMs);
+        contact.announcedIntervalMs = toldMs;
         if (isFixed || contact.group.awaited.isEmpty()) return toldMs;
         long waitMs = contact.group.awaited.first().deadlineMs - caller.nowMs() + AFTER_REMOVAL_MS;
         return AssignmentPace.heartbeatIntervalMs(waitMs, toldMs);
     }
 
     /// @return null if the caller's connection is not followed
-    private Contact heard(Caller caller, String groupId, String memberId, GroupType protocol) {
+    private Contact recordContact(Caller caller, String groupId, String memberId, GroupType protocol) {
         if (caller.connection() == null) return null;
         if (contactCount >= sweepAtCount) sweep();
         OfGroup group = byGroup.computeIfAbsent(groupId, OfGroup::new);
@@ -240,8 +240,8 @@ public final class MemberConnections {
         while (nextDeadlineMs() <= nowMs) {
             Contact due = awaited.first();
             if (!isRemovable(due)) await(due, Machine.NEVER);
-            else if (nowMs - due.deadlineMs > LOOK_MS) await(due, nowMs + RECONNECT_MS);
-            else if (!hasWitness(due, nowMs)) await(due, nowMs + LOOK_MS);
+            else if (nowMs - due.deadlineMs > CHECK_INTERVAL_MS) await(due, nowMs + RECONNECT_MS);
+            else if (!hasWitness(due, nowMs)) await(due, nowMs + CHECK_INTERVAL_MS);
             else remove(due, nowMs);
         }
     }

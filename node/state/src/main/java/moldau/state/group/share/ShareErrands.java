@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.state.share.StateQuestion;
 
 /// A response, together with the requests to send to share coordinators on the group's behalf. Pass their results to
-/// [ShareOffsets#errandsDone].
+/// [ShareOffsets#stateRequestsDone].
 public record ShareErrands<A>(A answer, List<StateQuestion> questions) {
     static <A> ShareErrands<A> none(A answer) {
         return new ShareErrands<>(answer, List.of());

@@ -48,7 +48,7 @@ public final class ShareGroup implements Group {
     @NotReplayed("A new leader checks each group once.")
     private boolean isChecked;
     @NotReplayed("Timers start again with each leader.")
-    private long errandsEndMs = Long.MIN_VALUE;
+    private long stateRequestsDeadlineMs = Long.MIN_VALUE;
 
     /// A member's current epoch and assignment.
     record Standing(int epoch, int previousEpoch, Assignment assignment) {
@@ -149,12 +149,12 @@ public final class ShareGroup implements Group {
     }
 
     /// Whether requests to share coordinators are in flight for this group, and have not timed out.
-    boolean awaitsErrands(long nowMs) {
-        return nowMs < errandsEndMs;
+    boolean awaitsStateRequests(long nowMs) {
+        return nowMs < stateRequestsDeadlineMs;
     }
 
-    void awaitErrands(long untilMs) {
-        errandsEndMs = untilMs;
+    void awaitStateRequests(long untilMs) {
+        stateRequestsDeadlineMs = untilMs;
     }
 
     void keep(String member, long untilMs) {

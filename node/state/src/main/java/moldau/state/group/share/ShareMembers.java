@@ -140,7 +140,7 @@ public final class ShareMembers {
         long sessionEndMs = beat.caller.nowMs() + beat.limits.sessionTimeoutMs();
         group.keep(beat.member(), sessionEndMs);
         alarms.watch(group, sessionEndMs);
-        if (group.isChecked()) return tell(group, beat, true);
+        if (group.isChecked()) return reconcileAndRespond(group, beat, true);
 
         var records = new ArrayList<GroupRecord>();
         SortedSet<String> names = group.subscribedTopics();
@@ -166,7 +166,7 @@ public final class ShareMembers {
         boolean isSettled = !waits && shared.initializing().isEmpty() && shared.deleting().isEmpty();
         return Decision.first(records, () -> {
             group.checked(isSettled);
-            return tell(group, beat, isSettled);
+            return reconcileAndRespond(group, beat, isSettled);
         });
     }
 
@@ -203,7 +203,7 @@ public final class ShareMembers {
     }
 
     /// Last step of a heartbeat: moves the member to its target assignment, and builds the response.
-    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> tell(
+    private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> reconcileAndRespond(
             ShareGroup group, Beat beat, boolean isSettled) {
         ShareGroup.Standing before = group.standing(beat.member());
         Assignment target = group.targets().getOrDefault(beat.member(), Assignment.NONE)
@@ -224,7 +224,7 @@ public final class ShareMembers {
                         ShareGroupRecords.rows(target, ShareGroupHeartbeatResponse.TopicPartitions::new)));
         return Decision.of(
                 now.equals(before) ? List.of() : List.of(ShareGroupRecords.standing(group.id(), beat.member(), now)),
-                new ShareErrands<>(answer, isSettled ? List.of() : errands(group, beat)));
+                new ShareErrands<>(answer, isSettled ? List.of() : stateRequests(group, beat)));
     }
 
     /// Returns a shorter heartbeat interval while the assignment is about to change. It grows the longer the change
@@ -235,15 +235,15 @@ public final class ShareMembers {
         return AssignmentPace.heartbeatIntervalMs(waitMs, beat.limits.heartbeatIntervalMs());
     }
 
-    private List<StateQuestion> errands(ShareGroup group, Beat beat) {
-        if (group.awaitsErrands(beat.caller.nowMs())) return List.of();
+    private List<StateQuestion> stateRequests(ShareGroup group, Beat beat) {
+        if (group.awaitsStateRequests(beat.caller.nowMs())) return List.of();
         var questions = new ArrayList<StateQuestion>();
         SharedTopics shared = group.topics();
         for (Uuid topic : shared.deleting()) questions.addAll(ShareOffsets.deletions(group, topic, topics));
         for (Uuid topic : shared.initializing().byTopic().keySet()) {
             for (int each : shared.initializing().of(topic)) questions.add(ShareOffsets.beginning(group, topic, each));
         }
-        if (!questions.isEmpty()) group.awaitErrands(beat.caller.nowMs() + beat.limits.retryMs());
+        if (!questions.isEmpty()) group.awaitStateRequests(beat.caller.nowMs() + beat.limits.retryMs());
         return questions;
     }
 

@@ -87,7 +87,7 @@ public final class ShareOffsets {
                     }
                     starts.forEach((key, start) ->
                             questions.put(key, new StateQuestion.Initialize(key, group.epoch(), start)));
-                    return Decision.answer(errands(caller, group, List.copyOf(questions.values())));
+                    return Decision.answer(withStateRequests(caller, group, List.copyOf(questions.values())));
                 });
     }
 
@@ -102,17 +102,17 @@ public final class ShareOffsets {
             shared = shared.deleting(topic);
             questions.addAll(deletions(group, topic, topics));
         }
-        return Decision.of(changed(group, shared), errands(caller, group, questions));
+        return Decision.of(changed(group, shared), withStateRequests(caller, group, questions));
     }
 
     /// Notes what share coordinators have done. A topic counts only as a whole: the rest of one that is half
     /// initialized would be taken for partitions that were added later.
     ///
     /// @param answers one for each of `questions`
-    public Decision<GroupRecord, Leave> errandsDone(String id, List<StateQuestion> questions,
+    public Decision<GroupRecord, Leave> stateRequestsDone(String id, List<StateQuestion> questions,
             List<StateAnswer> answers) {
         if (!(groups.get(id) instanceof ShareGroup group)) return Decision.answer(Leave.GRANTED);
-        group.awaitErrands(Long.MIN_VALUE);
+        group.awaitStateRequests(Long.MIN_VALUE);
         var failed = new HashSet<Uuid>();
         var initialized = new Assignment.Growing();
         var deleted = new TreeSet<Uuid>();
@@ -147,8 +147,8 @@ public final class ShareOffsets {
                 .toList();
     }
 
-    private ShareErrands<Leave> errands(Caller caller, ShareGroup group, List<StateQuestion> questions) {
-        if (!questions.isEmpty()) group.awaitErrands(caller.nowMs() + limits.of(group.id()).retryMs());
+    private ShareErrands<Leave> withStateRequests(Caller caller, ShareGroup group, List<StateQuestion> questions) {
+        if (!questions.isEmpty()) group.awaitStateRequests(caller.nowMs() + limits.of(group.id()).retryMs());
         return new ShareErrands<>(Leave.GRANTED, questions);
     }
 

@@ -63,7 +63,7 @@ public final class StreamsAssignments {
     }
 
     Decision<GroupRecord, StreamsAnswer> follow(StreamsGroup group, StreamsHeartbeat beat) {
-        heard(group, beat);
+        recordHeartbeat(group, beat);
         TopologyLayout layout = group.layout(topics);
         var records = new ArrayList<GroupRecord>();
         int epoch = group.epoch();
@@ -82,7 +82,7 @@ public final class StreamsAssignments {
         return Decision.first(records, () -> step(group, beat, pauseMs));
     }
 
-    private void heard(StreamsGroup group, StreamsHeartbeat beat) {
+    private void recordHeartbeat(StreamsGroup group, StreamsHeartbeat beat) {
         StreamsGroup.Presence presence = group.presence(beat.member());
         presence.sessionEndMs = beat.caller().nowMs() + beat.limits().sessionTimeoutMs();
         alarms.watch(group, presence.sessionEndMs);

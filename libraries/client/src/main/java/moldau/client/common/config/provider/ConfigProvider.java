@@ -14,18 +14,18 @@ public interface ConfigProvider extends Configurable, Closeable {
     ConfigData get(String path, Set<String> keys);
 
     default void subscribe(String path, Set<String> keys, ConfigChangeCallback callback) {
-        throw tellsNoChanges();
+        throw subscriptionUnsupported();
     }
 
     default void unsubscribe(String path, Set<String> keys, ConfigChangeCallback callback) {
-        throw tellsNoChanges();
+        throw subscriptionUnsupported();
     }
 
     default void unsubscribeAll() {
-        throw tellsNoChanges();
+        throw subscriptionUnsupported();
     }
 
-    private UnsupportedOperationException tellsNoChanges() {
+    private UnsupportedOperationException subscriptionUnsupported() {
         return new UnsupportedOperationException(getClass().getName() + " does not support subscribing to changes.");
     }
 }

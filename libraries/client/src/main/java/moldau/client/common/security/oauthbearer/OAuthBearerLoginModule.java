@@ -44,7 +44,7 @@ public class OAuthBearerLoginModule implements LoginModule {
                 throw new LoginException(handler.getClass().getName() + " has no token: " + asked.errorCode() + ", "
                         + asked.errorDescription());
             }
-            extensions = askForExtensions();
+            extensions = requestExtensions();
         } catch (IOException | UnsupportedCallbackException failed) {
             throw (LoginException) new LoginException(handler.getClass().getName() + " failed: "
                     + failed).initCause(failed);
@@ -53,7 +53,7 @@ public class OAuthBearerLoginModule implements LoginModule {
         return true;
     }
 
-    private SaslExtensions askForExtensions() throws IOException {
+    private SaslExtensions requestExtensions() throws IOException {
         var asked = new SaslExtensionsCallback();
         try {
             handler.handle(new Callback[] {asked});
