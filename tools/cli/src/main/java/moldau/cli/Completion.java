@@ -23,8 +23,8 @@ import moldau.client.Admin;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// `moldau completion bash|zsh|fish` prints a script for the shell, and `moldau complete -- WORDS` is what such a
-/// script asks: how the last of the words may go on, a line each. Names of topics and groups come from the cluster.
+/// `moldau completion bash|zsh|fish` prints a completion script. The script calls `moldau complete -- WORDS`, which
+/// prints the completions of the last word, one per line. Names of topics and groups come from the cluster.
 final class Completion {
     private static final String BASH = """
             _moldau() {
@@ -56,9 +56,9 @@ final class Completion {
             "group delete", "-g", "--group");
     private static final Set<String> ADDRESS = Set.of("-b", "--brokers", "--bootstrap-server");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]+");
-    /// What a shell takes as it stands: others would become commands on somebody's line.
+    /// Matches completions that need no quoting. Other names could inject commands into the user's command line.
     private static final Pattern PLAIN = Pattern.compile("[\\w.:@/+-]+");
-    private static final String PATIENCE_MS = "1500";
+    private static final String TIMEOUT_MS = "1500";
 
     private Completion() {}
 
@@ -103,7 +103,7 @@ final class Completion {
         return GROUP_FOLLOWS.contains(place) ? names(terminal, before, false) : List.of();
     }
 
-    /// Those that the command's own help names.
+    /// Returns the long options that appear in the command's `--help` output.
     private static Iterable<String> options(List<String> command) {
         var asked = new ArrayList<>(command);
         asked.add("--help");
@@ -119,13 +119,13 @@ final class Completion {
         return found;
     }
 
-    /// None if the cluster does not answer at once.
+    /// Returns the names of the topics or groups, or an empty list if the cluster does not respond quickly.
     private static Iterable<String> names(Terminal terminal, List<String> before, boolean areTopics) {
         String brokers = terminal.environment().getOrDefault("MOLDAU_BROKERS", "");
         for (int i = 0; i + 1 < before.size(); i++) if (ADDRESS.contains(before.get(i))) brokers = before.get(i + 1);
         if (brokers.isEmpty()) brokers = NodeFolders.addressHere();
-        var patience = Map.of("default.api.timeout.ms", PATIENCE_MS, "request.timeout.ms", PATIENCE_MS);
-        try (var cluster = new ClusterClients(Session.withPorts(brokers), patience)) {
+        var timeouts = Map.of("default.api.timeout.ms", TIMEOUT_MS, "request.timeout.ms", TIMEOUT_MS);
+        try (var cluster = new ClusterClients(Session.withPorts(brokers), timeouts)) {
             Admin admin = cluster.admin();
             if (areTopics) return admin.topics().stream().map(MetadataResponse.Topic::name).toList();
             return admin.groups().list(List.of(), List.of()).stream().map(ListGroupsResponse.Group::groupId).toList();

@@ -30,8 +30,7 @@ import moldau.wire.acl.PatternType;
 import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
 
-/// `moldau acl ls|grant|revoke|explain`: rules in the order in which one says them, such as
-/// `alice read topic orders`.
+/// `moldau acl ls|grant|revoke|explain`: manages ACLs, which are written like a sentence: `alice read topic orders`.
 public final class AclCommand {
     private static final List<String> VERBS = List.of("ls", "grant", "revoke", "explain");
     private static final List<ResourceType> TYPES = List.of(ResourceType.TOPIC, ResourceType.GROUP,
@@ -90,14 +89,14 @@ public final class AclCommand {
         String host = Addresses.forAcl(given.get("--host", Acl.ANY));
         List<Acl> rules = rules(given, host);
         return Session.run(terminal, given, null, cluster -> {
-            refuseNobody(terminal, cluster.admin(), rules.getFirst());
+            checkCanMatch(terminal, cluster.admin(), rules.getFirst());
             Rules.add(cluster.admin().links(), rules);
             for (Acl each : rules) terminal.out().println(Rules.text(each));
             return Exit.OK;
         });
     }
 
-    private static void refuseNobody(Terminal terminal, Admin admin, Acl acl) {
+    private static void checkCanMatch(Terminal terminal, Admin admin, Acl acl) {
         AclFlaws.of(admin).find(acl.principal(), acl.host()).ifPresent(flaw -> {
             if (flaw.isCertain()) throw Failure.usage(flaw.text());
             terminal.err().println("warning " + flaw.text());
@@ -107,7 +106,7 @@ public final class AclCommand {
     private static int revoke(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, change("revoke"), words);
         if (given == null) return Exit.OK;
-        // Other tools store a host as it was typed.
+        // Other tools store an ACL's host without normalizing it, so both spellings are revoked.
         String typed = given.get("--host", Acl.ANY);
         List<Acl> rules = Stream.of(typed, Addresses.forAcl(typed)).distinct()
                 .flatMap(host -> rules(given, host).stream()).toList();
@@ -132,7 +131,7 @@ public final class AclCommand {
         var whom = new Whom(asked.getFirst().principal(), Addresses.forAcl(given.get("--host", "")),
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
-            refuseNobody(terminal, cluster.admin(), asked.getFirst());
+            checkCanMatch(terminal, cluster.admin(), asked.getFirst());
             var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
@@ -146,7 +145,8 @@ public final class AclCommand {
         });
     }
 
-    /// Only a user's token says which groups the user is in, so an answer without them may be wrong.
+    /// Warns if the resource has ACLs for user groups. Only a user's token lists the user's groups, so a verdict
+    /// without `--member-of` may be wrong.
     private static void noteGroups(Terminal terminal, Acls rules, Acl asked) {
         var groups = new TreeSet<String>();
         rules.concerning(ResourceType.of(asked.resourceType()), asked.resourceName(), acl -> {
@@ -172,7 +172,7 @@ public final class AclCommand {
         };
     }
 
-    /// `alice read write topic orders*`: a rule for each operation.
+    /// Parses arguments such as `alice read write topic orders*` into one ACL per operation.
     private static List<Acl> rules(Arguments given, String host) {
         List<String> words = given.words();
         int at = 1;

@@ -19,7 +19,7 @@ import moldau.wire.message.DeleteAclsResponse;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 
-/// The access rules of a cluster, asked for and changed.
+/// Describes, creates, deletes and formats the ACLs of a cluster.
 public final class Rules {
     /// Finds every rule.
     public static final AclFilter ALL = new AclFilter(ResourceType.ANY, null, PatternType.ANY, null, null,
@@ -73,7 +73,7 @@ public final class Rules {
         }
     }
 
-    /// @return how many there were
+    /// Deletes the ACLs that match the filters, and returns how many were deleted.
     public static int remove(Links links, List<AclFilter> filters) {
         var answer = links.askAny(DeleteAclsRequest.DEFAULT.withFilters(filters.stream()
                 .map(filter -> new DeleteAclsRequest.Filter(filter.resourceType().code(), filter.resourceName(),
@@ -98,7 +98,7 @@ public final class Rules {
                 acl.principal(), acl.host(), AclOperation.of(acl.operation()), AclPermission.of(acl.permissionType()));
     }
 
-    /// `User:alice may read topic orders* from 10.0.0.0/8`.
+    /// Formats an ACL as a sentence, such as `User:alice may read topic orders* from 10.0.0.0/8`.
     public static String text(Acl acl) {
         boolean denies = acl.permissionType() == AclPermission.DENY.code();
         return acl.principal() + (denies ? " may not " : " may ") + word(AclOperation.of(acl.operation())) + " "
@@ -106,7 +106,7 @@ public final class Rules {
                 + (acl.host().equals(Acl.ANY) ? "" : " from " + acl.host());
     }
 
-    /// With an asterisk behind what names begin with.
+    /// Returns the resource name, followed by `*` if the pattern type is `PREFIXED`.
     public static String name(Acl acl) {
         return acl.resourceName() + (acl.patternType() == PatternType.PREFIXED.code() ? "*" : "");
     }
@@ -115,9 +115,8 @@ public final class Rules {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// An operation by any way to write it: `AlterConfigs`, `ALTER_CONFIGS`, `alter-configs`.
-    ///
-    /// @return UNKNOWN if there is none
+    /// Parses an operation in any spelling, such as `AlterConfigs`, `ALTER_CONFIGS` or `alter-configs`. Returns
+    /// `UNKNOWN` if no operation has that name.
     public static AclOperation operation(String text) {
         return find(AclOperation.values(), text, AclOperation.UNKNOWN);
     }

@@ -1,2 +1,2 @@
-/// `moldau acl`: who may do what, and by which rule. [Rules] asks the cluster, for Kafka's tool too.
+/// `moldau acl`, which lists, changes and explains ACLs. [Rules] sends the requests, also for `kafka-acls.sh`.
 package moldau.cli.acl;

@@ -78,12 +78,12 @@ public final class AnalyticsCommand {
         };
     }
 
-    /// Runs a task in a session, which explains what the cluster refuses.
+    /// Runs a task in a [Session], which turns the cluster's errors into messages for the user.
     private static int connected(AnalyticsSettings settings, Task task) {
         var client = new HashMap<>(settings.connection());
         return Session.run(client.remove("bootstrap.servers"), client, cluster -> {
             try {
-                // The session's client gives up quickly if nobody listens, and the service's clients are patient.
+                // Fail fast if the cluster is unreachable, because the service's own clients would keep retrying.
                 cluster.admin().describeCluster();
                 return task.run(cluster.admin());
             } catch (IOException e) {

@@ -35,7 +35,8 @@ final class AclSection implements FileSection {
             List.of("topic", "group", "cluster", "transactional-id", "delegation-token", "user");
     private static final List<String> KEYS =
             Stream.of(List.of(PRINCIPAL, PATTERN, HOST), PERMISSIONS, RESOURCES).flatMap(List::stream).toList();
-    /// ACLs are sent together, because the first one on the cluster could otherwise shut out the sender of the rest.
+    /// ACLs are sent in large batches, because the first ACL on the cluster resource could otherwise take away this
+    /// user's permission to create the rest.
     private static final int ACLS_PER_REQUEST = 5_000;
     private static final Comparator<Acl> ORDER = Comparator.comparing(Acl::principal).thenComparing(Acl::pattern)
             .thenComparing(Acl::host).thenComparing(Acl::permissionType).thenComparing(Acl::operation);
@@ -131,7 +132,7 @@ final class AclSection implements FileSection {
         return entries.values().stream().map(AclSection::entry).toList();
     }
 
-    /// @param alike differ only in their operation
+    /// Builds one YAML entry for ACLs that differ only in their operation.
     private static Object entry(List<Acl> alike) {
         Acl first = alike.getFirst();
         ResourceType type = ResourceType.of(first.resourceType());

@@ -31,7 +31,7 @@ public final class ApplyAtStart {
         file = ClusterFile.read(terminal, path);
     }
 
-    /// Returns at once, because the other nodes may only be started when this one is up.
+    /// Applies the file on a background thread, because the other nodes may not be started until this one is up.
     ///
     /// @param expectsOthers false if further brokers are added by hand, so that waiting for them is useless
     public void begin(Server server, boolean expectsOthers) {
@@ -40,7 +40,7 @@ public final class ApplyAtStart {
         Thread.ofPlatform().name("apply").daemon().start(() -> {
             Map<String, String> asNode = server.clientSettings();
             try (var clients = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
-                insist(clients, brokers);
+                applyWithRetries(clients, brokers);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } catch (Failure e) {
@@ -51,9 +51,11 @@ public final class ApplyAtStart {
         });
     }
 
-    /// @param brokers how many to wait for. The first broker alone would get all partitions, and the only replica of
-    ///     the schemas.
-    private void insist(ClusterClients clients, int brokers) throws InterruptedException {
+    /// Applies the file, and retries with backoff after temporary errors.
+    ///
+    /// @param brokers how many brokers to wait for. Without waiting, the first broker would get all partitions, and the
+    ///     only replica of the schemas.
+    private void applyWithRetries(ClusterClients clients, int brokers) throws InterruptedException {
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
         var cluster = new TargetCluster(clients, registry, LOG::warn);
         Links links = clients.admin().links();

@@ -60,8 +60,8 @@ public final class ApplyCommand {
         });
     }
 
-    /// The file appears whole or not at all, because half a file would prune the other half. An existing file is kept,
-    /// because its comments and the sources of its passwords cannot be exported.
+    /// Writes the export atomically, because applying a truncated file with `--prune` would delete everything it lacks.
+    /// An existing file is never replaced, because its comments and password sources cannot be exported.
     private static void write(Path file, String text) {
         Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID());
         try {
@@ -79,7 +79,7 @@ public final class ApplyCommand {
     }
 
     private static int connect(Terminal terminal, Arguments given, Consumer<TargetCluster> work) {
-        // A run plans more than once.
+        // A run computes its plan several times, so repeated warnings are suppressed.
         var told = new HashSet<String>();
         return Session.run(terminal, given, null, clients -> {
             work.accept(new TargetCluster(clients, RegistryOption.open(terminal, given, clients), warning -> {

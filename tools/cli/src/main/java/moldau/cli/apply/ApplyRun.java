@@ -97,7 +97,7 @@ final class ApplyRun {
             try {
                 withinQuota(plan.get(i).action());
             } catch (Refused | Unreachable | RegistryError e) {
-                // Whether the other change was really the same is verified at the end.
+                // Another client may have made the same change concurrently. The final verification checks that.
                 if (ClusterRefusals.isRace(e)) continue;
                 throw unfinished(plan.get(i).problem(e).text(file.name()) + " (after " + size(plan.subList(0, i))
                         + " of " + size(plan) + " changes)").causedBy(e);
@@ -105,7 +105,7 @@ final class ApplyRun {
         }
     }
 
-    /// A file with many topics can exceed the user's quota of partition changes.
+    /// Retries the action while it is throttled. A file with many topics can exceed the controller mutation quota.
     private void withinQuota(Runnable action) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {

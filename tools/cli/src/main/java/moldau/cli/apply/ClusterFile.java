@@ -40,7 +40,7 @@ record ClusterFile(String name, List<FileSection> sections) {
             case USERS -> new SectionFormat("users", UserSection::new, UserSection::export);
             case QUOTAS -> new SectionFormat("quotas", (it, _) -> new QuotaSection(it), QuotaSection::export);
             case ACLS -> new SectionFormat("acls", (it, _) -> new AclSection(it), AclSection::export);
-            // These belong to one cluster's nodes, or come from its use.
+            // These kinds of state are specific to one cluster's nodes or arise at runtime, so files omit them.
             case BROKER_DEFAULTS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, MIRRORS, NODES, GROUPS,
                     DELEGATION_TOKENS, DELETED_TOPICS, SESSIONS -> null;
         };
@@ -70,7 +70,7 @@ record ClusterFile(String name, List<FileSection> sections) {
         }
     }
 
-    /// Clusters with the same state give the same text.
+    /// Returns the cluster's state as YAML. Clusters with the same state give identical text.
     static String export(TargetCluster cluster) {
         var parts = new StringJoiner("\n");
         for (SectionFormat each : FORMATS) {

@@ -6,7 +6,7 @@ import moldau.client.Unreachable;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 
-/// Tells what kind of refusal a cluster or a registry has given.
+/// Classifies the errors that a cluster or a schema registry returns.
 final class ClusterRefusals {
     private ClusterRefusals() {}
 
@@ -23,7 +23,7 @@ final class ClusterRefusals {
                         Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.RESOURCE_NOT_FOUND);
     }
 
-    /// Whether it may pass when more nodes have started.
+    /// Whether a retry may succeed, for example after more nodes have started.
     static boolean isTemporary(Throwable refusal) {
         return switch (refusal) {
             case Unreachable _ -> true;

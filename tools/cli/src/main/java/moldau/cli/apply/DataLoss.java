@@ -32,7 +32,7 @@ record DataLoss(UnaryOperator<String> before, UnaryOperator<String> after) {
         };
     }
 
-    /// A negative limit is none.
+    /// Maps a negative value, which means unlimited, to `Long.MAX_VALUE`.
     static long limit(long value) {
         return value < 0 ? Long.MAX_VALUE : value;
     }

@@ -64,7 +64,7 @@ record DeclaredSchema(YamlValue at, SchemaDefinition definition, boolean isUnche
         }
     }
 
-    /// The entry that [#read] reads.
+    /// Builds the YAML entry of a schema for export. This is the inverse of [#read].
     static Object entry(SchemaDefinition definition, boolean isUnchecked) {
         List<?> references = definition.references().stream().map(SchemaDefinition.Use::json).toList();
         return PlainJson.object(TYPE, definition.type().toLowerCase(Locale.ROOT), UNCHECKED, isUnchecked ? true : null,

@@ -37,7 +37,7 @@ final class EffectiveSettings {
         return config == null || config.value() == null ? owner.builtIn(key) : config.value();
     }
 
-    /// @return null if it is not known
+    /// Returns the value that applies once the topic's or group's override is deleted, or null if that is unknown.
     String afterReset(String key) {
         if (key.equals("retention.ms")) return retentionOfBrokers();
         var config = described.get(key);
@@ -47,13 +47,14 @@ final class EffectiveSettings {
                 .orElseGet(() -> owner.builtIn(key));
     }
 
-    /// A topic's synonyms lack a retention in hours or minutes, so the brokers are asked. The shortest counts.
+    /// Returns the shortest default retention among the brokers, or null if it cannot be read. A topic's config
+    /// synonyms omit `log.retention.hours` and `log.retention.minutes`, so the brokers' configs are described.
     private String retentionOfBrokers() {
         try {
             return admin.describeCluster().brokers().stream().map(each -> retentionMs(each.brokerId()))
                     .min(Comparator.comparingLong(DataLoss::limit)).map(String::valueOf).orElse(null);
         } catch (Refused _) {
-            // Whoever manages topics need not be allowed to read the settings of brokers.
+            // A user who manages topics may lack the permission to describe broker configs.
             return null;
         }
     }

@@ -17,7 +17,8 @@ record FileInputs(Path file, Map<String, String> variables) {
     /// Twice what the schema registry can hold.
     private static final int BYTES_MAX = 128 << 20;
 
-    /// Reads a text in any usual encoding. A checkout on Windows must not make another schema or password of it.
+    /// Reads text in any common encoding and normalizes its line endings, so that a checkout on Windows gives the same
+    /// schemas and passwords.
     static String text(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
         if (bytes.length > BYTES_MAX) throw new IOException("it is larger than " + (BYTES_MAX >> 20) + " MB");
@@ -45,7 +46,7 @@ record FileInputs(Path file, Map<String, String> variables) {
         throw name.problem("the variable " + name.text() + " is not set");
     }
 
-    /// The variables hold passwords.
+    /// Omits the environment variables, because they can hold passwords.
     @Override
     public String toString() {
         return file.toString();

@@ -20,7 +20,8 @@ final class FileProblem extends RuntimeException {
         return file + ", line " + line + ": " + Printable.escape(getMessage());
     }
 
-    /// For a problem that was found before the first change.
+    /// Converts this problem to a command failure. The failure says that nothing was changed, so use this method only
+    /// before the first change.
     Failure failure(String file) {
         return Failure.of(ClusterRefusals.isDenial(getCause()) ? Exit.DENIED : Exit.FAILED,
                 "M-2210 FILE_REJECTED", text(file)).hint("result", "nothing was changed").causedBy(getCause());

@@ -2,7 +2,7 @@ package moldau.cli.apply;
 
 import java.util.List;
 
-/// What a file says about one kind of state.
+/// One top-level section of the YAML file, such as `topics` or `acls`.
 interface FileSection {
     /// Compares the section with the cluster, and changes nothing.
     ///

@@ -42,7 +42,7 @@ final class GroupSection implements FileSection {
                 settings.plan(cluster.admin(), existing.getOrDefault(name, Map.of())).ifPresent(plan::add));
         if (plan.stream().allMatch(each -> each.losses().isEmpty())) return plan;
 
-        // A group that the cluster has never heard of has no jobs to lose.
+        // A group that does not exist yet has no queued records, so changing its settings cannot lose data.
         var known = new HashSet<>(existing.keySet());
         try {
             known.addAll(new Inventory(cluster.admin(), _ -> { }).groupNames());

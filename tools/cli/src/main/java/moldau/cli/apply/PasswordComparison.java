@@ -20,7 +20,7 @@ final class PasswordComparison {
     enum Result { SAME, DIFFERENT, UNKNOWN }
 
     private final TargetCluster cluster;
-    /// Null until it is needed, because the audit log records each reading of the keys.
+    /// The stored SCRAM credentials. They are loaded lazily, because the audit log records each read of their keys.
     private List<ClusterState.User> stored;
 
     PasswordComparison(TargetCluster cluster) {
@@ -50,7 +50,8 @@ final class PasswordComparison {
                 ? Result.SAME : Result.DIFFERENT;
     }
 
-    /// Apache Kafka returns no keys. If the command's listener takes the mechanism, a login tells the same.
+    /// Tests the password by logging in as the user, because Apache Kafka does not return stored SCRAM keys. This works
+    /// only if the listener that the command uses has the mechanism enabled.
     private Result byLogin(String user, ScramMechanism mechanism, Secret password) {
         var settings = new HashMap<>(cluster.clients().settings());
         if (!settings.getOrDefault("security.protocol", "").toUpperCase(Locale.ROOT).startsWith("SASL")) {

@@ -42,7 +42,7 @@ record PlannedChange(YamlValue at, List<String> lines, Runnable check, Runnable 
         return new PlannedChange(at, lines, check, action, losses, false);
     }
 
-    /// Puts a refusal at the line of the setting that it names, or else at that of the whole step.
+    /// Attributes an error to the line of the setting that its message names, or else to the line of this step.
     FileProblem problem(RuntimeException refusal) {
         Stream<YamlValue> settings = !at.isMap() ? Stream.empty() : at.find(WantedSettings.KEY).stream()
                 .filter(YamlValue::isMap).flatMap(each -> each.entries().values().stream());

@@ -29,7 +29,7 @@ final class QuotaSection implements FileSection {
     private record Declared(YamlValue at, Map<String, Double> limits) {}
 
     private final YamlValue section;
-    /// By entity, as in [ClusterState.Quota].
+    /// The declared quotas, keyed by quota entity as in [ClusterState.Quota].
     private final Map<Map<String, String>, Declared> quotas = new LinkedHashMap<>();
 
     QuotaSection(YamlValue section) {

@@ -66,7 +66,8 @@ final class SchemaExport {
         return SubjectSettings.level(subjects, scope).name().toLowerCase(Locale.ROOT);
     }
 
-    /// A version may date from a time when its subject had another level.
+    /// Whether a version violates its subject's current compatibility level, which may have changed since the version
+    /// was registered.
     private boolean breaksLevel(SubjectVersion version, List<SubjectVersion> earlier) {
         if (earlier.isEmpty()) return false;
         boolean isTransitive = SubjectSettings.level(subjects, version.subject()).isTransitive();

@@ -115,7 +115,8 @@ final class SchemaRehearsal {
         }));
     }
 
-    /// An exact match comes first, because the registry's lookup takes a schema without metadata for any with it.
+    /// Finds the registered version with this definition. An exact match is preferred, because in the registry's lookup
+    /// a schema without metadata also matches versions that have metadata.
     private Ruling<SubjectVersion> existing(String subject, SchemaDefinition definition) {
         return new Ruling<>(List.of(), copy.versions(subject, false).reversed().stream()
                 .filter(each -> each.definition().equals(definition)).findFirst()
@@ -140,7 +141,8 @@ final class SchemaRehearsal {
         var left = new ArrayList<>(copy.names(false));
         left.removeAll(scopes.keySet());
         while (!left.isEmpty()) {
-            // If all are still referred to, the rehearsal of the first says by whom.
+            // Unreferenced subjects are deleted first. If there is none, the simulated deletion fails with an error
+            // that names the reference.
             String subject = left.stream().filter(each -> !isReferredTo(each)).findFirst().orElse(left.getFirst());
             left.remove(subject);
             copy = copy.with(List.of(SchemaRecord.mode(subject, registry.mode(subject))));

@@ -11,7 +11,7 @@ import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.client.Admin;
 
-/// What has settings in a file.
+/// The kinds of resources whose settings a file can declare.
 enum SettingsOwner {
     TOPIC(Admin.TOPIC, TopicSettings.TABLE),
     GROUP(Admin.GROUP, GroupSettings.TABLE);
@@ -41,7 +41,7 @@ enum SettingsOwner {
         return setting.read(text) instanceof Setting.Reading.Good<T>(T value) ? setting.text(value) : text;
     }
 
-    /// @return null if there are none
+    /// Returns the settings with typed values for the YAML export, or null if there is no setting to export.
     Map<String, Object> export(Map<String, String> settings) {
         var typed = new TreeMap<String, Object>();
         comparable(settings).forEach((key, text) -> typed.put(key, switch (value(key, text)) {
@@ -58,7 +58,7 @@ enum SettingsOwner {
                 ? good.value() : text;
     }
 
-    /// The value where neither the owner nor a node sets one.
+    /// Returns the built-in default, which applies if neither the topic or group nor the broker overrides it.
     String builtIn(String key) {
         return builtIn(table.get(key));
     }

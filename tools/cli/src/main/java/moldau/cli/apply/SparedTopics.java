@@ -49,7 +49,7 @@ final class SparedTopics {
                     .map(each -> admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), key))
                     .flatMap(each -> CarriedSettings.values(each).values().stream()).toList();
         } catch (Refused _) {
-            // Whoever manages topics need not be allowed to read the settings of brokers.
+            // A user who manages topics may lack the permission to describe broker configs.
             return List.of();
         }
     }

@@ -26,7 +26,8 @@ import moldau.wire.message.MetadataResponse;
 final class TopicSection implements FileSection {
     private static final String PARTITIONS = "partitions";
     private static final String REPLICAS = "replicas";
-    /// A new topic gets the cluster's default, and an existing one keeps what it has.
+    /// Marks an omitted partition count or replication factor. A new topic then gets the cluster's default, and an
+    /// existing topic keeps its value.
     private static final int UNSTATED = -1;
     private static final int TOPICS_PER_REQUEST = 500;
     /// Moldau creates these itself, with the settings that they need.
@@ -123,7 +124,8 @@ final class TopicSection implements FileSection {
         for (var some : listed.gather(Gatherers.windowFixed(TOPICS_PER_REQUEST)).toList()) {
             var described = admin.configs(Admin.TOPIC, some.stream().map(MetadataResponse.Topic::name).toList());
             for (MetadataResponse.Topic each : some) {
-                // The request for many topics leaves out those that it cannot describe. That for one says why.
+                // The batched call omits topics that it cannot describe. Describing such a topic alone throws the
+                // error.
                 var configs = described.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null));
                 found.put(each.name(), new Existing(Inventory.topic(each, configs), each.partitions().size(),
                         !CarriedSettings.values(configs).getOrDefault("moldau.mirror", "").isEmpty()));

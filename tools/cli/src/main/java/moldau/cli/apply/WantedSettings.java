@@ -55,7 +55,9 @@ final class WantedSettings {
         return values;
     }
 
-    /// @param described the names that the cluster knows, which may run another product with further settings
+    /// Rejects unknown setting names.
+    ///
+    /// @param described the names that the cluster reports, which may include another vendor's settings
     private void checkNames(Set<String> described) {
         for (YamlValue each : entries.values()) {
             if (owner.table.has(each.name()) || described.contains(each.name())) continue;
@@ -65,8 +67,9 @@ final class WantedSettings {
         }
     }
 
-    /// @param own what is set on the topic or group now
-    /// @return empty if that is what the file says
+    /// Plans the config changes, or returns empty if the settings already match the file.
+    ///
+    /// @param own the current overrides of the topic or group
     Optional<PlannedChange> plan(Admin admin, Map<String, String> own) {
         SortedMap<String, String> current = owner.comparable(own);
         if (current.equals(values)) return Optional.empty();

@@ -57,7 +57,7 @@ final class YamlValue {
         throw problem("the value of " + name + " is too long");
     }
 
-    /// The text of a number. YAML's versions disagree on whether `010` is eight or ten.
+    /// Returns the text of a number. Rejects leading zeros, because YAML versions disagree on whether `010` is octal.
     String numeral() {
         if (!text().strip().matches("[-+]?0\\d+")) return text();
         throw problem(name + " is " + text() + ", which may be octal or decimal: write it without leading zeros");
@@ -89,7 +89,7 @@ final class YamlValue {
         return isList() ? items() : List.of(this);
     }
 
-    /// In the order of the file. A key without a value has no entries.
+    /// Returns the entries of this map in file order. A key without a value counts as an empty map.
     Map<String, YamlValue> entries() {
         if (isBlank()) return Map.of();
         if (content instanceof Entries entries) return entries.all;
@@ -116,7 +116,7 @@ final class YamlValue {
         return exactlyOne(List.of(key));
     }
 
-    /// The value of the only one of these keys that is there.
+    /// Returns the value of whichever of these keys is present, and fails unless exactly one is.
     YamlValue exactlyOne(List<String> keys) {
         List<YamlValue> found = entries().values().stream().filter(each -> keys.contains(each.name)).toList();
         if (found.isEmpty()) throw problem("this entry needs the key " + String.join(" or ", keys));

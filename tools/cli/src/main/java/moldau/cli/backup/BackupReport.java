@@ -8,11 +8,11 @@ import moldau.client.net.Links;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 
-/// Tells a broker's audit log how a backup has ended. The report is a tagged field of a request that only lists users,
-/// so a broker that does not know the field just lists them. Whatever becomes of it, the backup's result stays.
+/// Reports a backup's outcome to a broker's audit log. The report is a tagged field of DescribeUserScramCredentials, so
+/// other brokers harmlessly ignore it. A failure to report does not affect the backup's result.
 final class BackupReport {
-    /// A backup that has failed for a silent cluster does not wait all that time again.
-    private static final long PATIENCE_MS = 10_000;
+    /// The report's timeout. It is short, because the backup may already have timed out on an unresponsive cluster.
+    private static final long TIMEOUT_MS = 10_000;
 
     private BackupReport() {}
 
@@ -23,7 +23,8 @@ final class BackupReport {
         try {
             done = backup.run();
         } catch (RuntimeException failure) {
-            // Another attempt with a wrong password might lock the account.
+            // Send no report after a failed login, because another attempt with a wrong password might lock the
+            // account.
             if (!links.wasTurnedAway()) send(failed, links, _ -> {});
             throw failure;
         }
@@ -36,7 +37,7 @@ final class BackupReport {
         try {
             var request = DescribeUserScramCredentialsRequest.DEFAULT.withBackup(report);
             var answer = (DescribeUserScramCredentialsResponse) links.await(
-                    links.askSomebody(request, links.bootstrap()), links.nowMs() + PATIENCE_MS);
+                    links.askSomebody(request, links.bootstrap()), links.nowMs() + TIMEOUT_MS);
             Refused.check(answer.errorCode(), "the cluster", answer.errorMessage());
         } catch (RuntimeException e) {
             ifLost.accept(e.getMessage());

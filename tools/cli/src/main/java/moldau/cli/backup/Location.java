@@ -32,12 +32,13 @@ final class Location {
         return grammar.value(STORE_CONFIG, "file", "a properties file with the key pairs and a bucket's settings");
     }
 
-    /// For a command that calls [#read].
+    /// Adds the options of commands that call [#read].
     static Grammar readerOptions(Grammar grammar) {
         return options(grammar).flag(ALLOW_UNENCRYPTED, "accept an unencrypted backup although you have named keys");
     }
 
-    /// As [#use], for a command that relies on what a backup holds.
+    /// Like [#use], for commands that trust a backup's contents. If keys are configured, unencrypted backups are
+    /// rejected unless `--allow-unencrypted` is given.
     static int read(Terminal terminal, Arguments given, ToIntFunction<BackupStore> work) {
         return use(terminal, given, false, store -> {
             if (!given.has(ALLOW_UNENCRYPTED)) store.refuseUnencryptedIfKeyed();
@@ -45,7 +46,7 @@ final class Location {
         });
     }
 
-    /// Opens the directory or bucket that is the command's only word, and works with it.
+    /// Opens the directory or bucket that the command's only positional argument names, and runs `work` on it.
     static int use(Terminal terminal, Arguments given, boolean creates, ToIntFunction<BackupStore> work) {
         return use(terminal, given.onlyWord("a directory or s3://bucket/prefix"), given.get(STORE_CONFIG, null),
                 creates, work);

@@ -89,7 +89,8 @@ public final class RekeyCommand {
                 SettingsFile.read(storeConfig).getOrDefault(TierStoreSettings.ENCRYPTS.key(), "").strip());
     }
 
-    /// A node in a container has some of its settings in variables. Which node it is does not matter here.
+    /// Reads the broker's settings from its file and from environment variables, which containers use. The node's id
+    /// and roles do not matter here, so they default to placeholders.
     private Settings nodeSettings() {
         var texts = new HashMap<>(
                 Map.of("node.id", "0", "process.roles", "broker", "controller.listener.names", "CONTROLLER"));
@@ -128,9 +129,9 @@ public final class RekeyCommand {
         }
     }
 
-    /// A broker without the new pair could not read the segments any more, and would write new ones with the old pair.
-    /// And in another place than the brokers', nothing would fail, so the old pair would seem to be unused. A directory
-    /// is not compared, because each machine may mount it elsewhere.
+    /// Checks that all brokers use the same key pair, bucket and key prefix as the file. A broker without the new pair
+    /// could no longer read the segments, and would write new ones with the old pair. Rekeying the wrong location would
+    /// succeed, so the old pair would seem unused. Directories are not compared, because mount points can differ.
     private static int checkBrokers(Admin admin, Settings node) {
         String prefix = node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX);
         String pairKey = prefix + TierStoreSettings.KEY_PAIR.key();

@@ -175,9 +175,9 @@ final class Decommission {
         return Exit.OK;
     }
 
-    /// A plan leaves out the topics that this user may not describe, and the broker would be called empty while it has
-    /// their only replicas. Its log directories list them all, and asking for such a topic by name is refused.
-    /// A broker that does not answer may have replicas of any topic that the others list.
+    /// Fails if ACLs hide topics from this user. The plan would omit those topics, and the broker would be reported as
+    /// empty while it holds their only replicas. DescribeLogDirs lists all topics, and describing a hidden one by name
+    /// throws an authorization error. If the broker does not respond, the other brokers' topics are checked.
     private void refuseHiddenTopics() {
         List<Integer> asked = presence() == Presence.UP ? List.of(broker) : moves.layout().brokers().values().stream()
                 .filter(each -> each.presence() == Presence.UP).map(ClusterLayout.Broker::id).toList();
@@ -189,7 +189,8 @@ final class Decommission {
                 .forEach(cluster.admin()::topic);
     }
 
-    /// The replicas of a deleted topic cannot move, so the topic comes back without those of a removed broker.
+    /// Fails if the broker has the only complete replica of a recoverable deleted topic, and warns if it has any. Such
+    /// replicas cannot be reassigned, so the topic would be undeleted without them.
     private void checkDeletedTopics() {
         if (moves.layout().brokerSettings().isEmpty()) return;
         for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
@@ -249,7 +250,7 @@ final class Decommission {
     }
 
     /// Moves replicas until none is left that can move, and waits for reassignments that others have started. The first
-    /// plan may be as old as the question, so even an empty one is made again.
+    /// plan predates the confirmation prompt and may be stale, so even an empty plan is recomputed.
     ///
     /// @return the last plan, which has no moves
     private BalancePlan empty(BalancePlan first) {
@@ -281,7 +282,8 @@ final class Decommission {
         return plan;
     }
 
-    /// The reassignments that can end: one that adds a replica on a lost broker would be waited for in vain.
+    /// Returns the broker's partitions whose ongoing reassignment can complete. A reassignment that adds a replica on
+    /// an offline broker cannot, so it is not awaited.
     private List<TopicPartition> reassigning() {
         ClusterLayout layout = moves.layout();
         return layout.heldBy(broker).stream().filter(each -> each.leader() >= 0 && (each.changesDisk()
@@ -326,7 +328,8 @@ final class Decommission {
                 .hint("or accept it", "add " + FEWER_RACKS);
     }
 
-    /// A drain goes on in these cases, because the broker is likely to be stopped afterwards anyway.
+    /// Warns if the plan uses fewer racks or refills a drained broker. The drain proceeds, because the broker is likely
+    /// to be stopped afterwards anyway.
     private void warnOfCompromises(BalancePlan plan) {
         if (!plan.fewerRacks().isEmpty() && !given.has(FEWER_RACKS)) {
             terminal.err().println("warning " + fewerRacks(plan));

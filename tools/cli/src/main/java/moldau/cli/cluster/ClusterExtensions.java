@@ -10,7 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau cluster extensions`: what the cluster uses that Apache Kafka lacks, and what would become of it.
+/// `moldau cluster extensions`: lists the Moldau-only features in use, and how a switch to Apache Kafka affects them.
 final class ClusterExtensions {
     private ClusterExtensions() {}
 

@@ -21,8 +21,8 @@ import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.server.Version;
 
-/// `moldau demo analytics [--rate 200]`: a web shop, its visitors and the page that counts them, on the
-/// cluster here, or on a node of its own where none runs.
+/// `moldau demo analytics [--rate 200]`: simulates the visitors of a web shop and serves a dashboard that counts them.
+/// Starts its own node if no broker is named and no local cluster is running.
 public final class DemoCommand {
     private static final String FOLDER = "moldau-demo";
     private static final int RATE_MAX = 50_000;
@@ -87,7 +87,7 @@ public final class DemoCommand {
                 socket.connect(new InetSocketAddress(each.substring(0, colon), port), CONNECT_MS);
                 return true;
             } catch (IOException e) {
-                // The next one may.
+                // This broker is unreachable, so try the next address.
                 continue;
             }
         }
@@ -102,7 +102,7 @@ public final class DemoCommand {
         return own.addresses();
     }
 
-    /// What `moldau cluster kill` and `start` do, for the page.
+    /// Lets the demo's dashboard kill and start local nodes, as `moldau cluster kill` and `start` do.
     private record LocalNodes(LocalCluster cluster) implements Nodes {
         @Override
         public List<Node> all() {

@@ -62,7 +62,7 @@ enum Extension {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// Whether no setup of Apache Kafka can serve all records.
+    /// Whether this extension rules out a switch, because Apache Kafka cannot serve all records in any configuration.
     boolean blocksSwitch() {
         return this == COMPACTED_REMOTE_STORAGE;
     }
@@ -85,7 +85,7 @@ enum Extension {
             case "moldau.rest.origins", "moldau.rest.dialect" -> null;
             case "moldau.http.listeners", "moldau.metrics.listeners", "moldau.warnings.url", "moldau.warnings.topic" ->
                     HTTP.unless(value, "");
-            // These only allow or limit what other settings ask for.
+            // These settings only permit or limit features that other settings turn on.
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
             case "moldau.mirror" -> MIRRORS.unless(value, "");
             case "moldau.leader.epoch.min", "moldau.balance.history" -> null;

@@ -39,8 +39,9 @@ final class ExtensionSurvey {
         this.admin = admin;
     }
 
-    /// @return ordered by extension
-    /// @throws Refused if some settings may not be read, because a list without them would promise too much
+    /// Returns all uses of extensions, ordered by extension.
+    ///
+    /// @throws Refused if some settings may not be read, because an incomplete list would make a switch look safe
     static List<Use> of(Admin admin) {
         var survey = new ExtensionSurvey(admin);
         int broker = survey.brokers();
@@ -51,7 +52,7 @@ final class ExtensionSurvey {
         return survey.uses;
     }
 
-    /// @return a broker that runs Moldau
+    /// Records the extensions in the brokers' settings, and returns the id of a broker that runs Moldau.
     private int brokers() {
         int moldau = -1;
         for (int id : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted().toList()) {

@@ -25,7 +25,7 @@ import moldau.wire.message.MetadataResponse;
 final class MayStopCommand {
     private static final String MIN_ISR = "min.insync.replicas";
     private static final long PAUSE_MS = 500;
-    /// Without a majority, a request for the quorum is not answered. That must become a quick no.
+    /// DescribeQuorum gets no response without a controller majority. This timeout makes that a quick "may not stop".
     private static final String REQUEST_MS_MAX = "10000";
 
     private final Admin admin;
@@ -96,9 +96,7 @@ final class MayStopCommand {
         }
     }
 
-    /// Shows the node's partitions to the check.
-    ///
-    /// @return what could not be checked
+    /// Adds the node's partitions to the check, and returns a message if some topics could not be checked.
     private List<String> partitions(StopCheck check, boolean isRunning) {
         List<MetadataResponse.Topic> visible = admin.topics();
         List<MetadataResponse.Topic> held = visible.stream()

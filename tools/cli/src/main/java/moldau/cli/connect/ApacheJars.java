@@ -65,7 +65,7 @@ final class ApacheJars {
         try (Stream<Path> files = Files.list(Path.of(entry.substring(0, entry.length() - 1)))) {
             return files.filter(each -> each.toString().endsWith(".jar")).toList().stream();
         } catch (IOException _) {
-            // The JVM also passes over what it cannot read.
+            // The JVM also ignores class path entries that it cannot read.
             return Stream.empty();
         }
     }

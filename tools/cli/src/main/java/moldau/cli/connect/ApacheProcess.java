@@ -19,10 +19,10 @@ import moldau.cli.terminal.Failure;
 /// One of Apache's programs in a JVM of its own, which shares this process's output and never outlives it.
 /// Its settings are in a temporary directory that only this user can enter.
 final class ApacheProcess implements AutoCloseable {
-    /// A worker waits five seconds for its tasks, and then leaves its group.
+    /// The shutdown timeout. A worker waits five seconds for its tasks, and then leaves its group.
     private static final Duration STOPPING = Duration.ofSeconds(60);
-    /// The shell becomes the program, and leaves a watcher behind that waits for the end of its input. That input is a
-    /// pipe from this process, so even after `kill -9` the program is stopped and its settings are deleted.
+    /// A shell script that starts a background watcher and then execs the program. The watcher waits for EOF on a pipe
+    /// from this process, so even after `kill -9` it stops the program and deletes the settings.
     private static final String WATCHED = """
             exec 3<&0 < /dev/null
             { read -r _ <&3; kill $$; rm -rf -- "$0"; } > /dev/null 2>&1 &
@@ -97,7 +97,7 @@ final class ApacheProcess implements AutoCloseable {
         var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, directory.toString(),
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-        // The launcher collects them from KAFKA_HEAP_OPTS, KAFKA_OPTS and the like.
+        // The launcher script collects these JVM options from KAFKA_HEAP_OPTS, KAFKA_OPTS and similar variables.
         String options = environment.getOrDefault("MOLDAU_CONNECT_JVM", "");
         Stream.of(options.split("\\s+")).filter(each -> !each.isEmpty()).forEach(command::add);
         if (!options.matches("(?s).*-Dlog4j2?\\.configuration.*")) {

@@ -60,7 +60,7 @@ public final class ConnectCommand {
         terminal.out().flush();
     }
 
-    /// The worker settings of the file, of `--set`, and of the options that stand for one.
+    /// Merges the worker settings from `--config`, `--set`, `--port` and `--plugins`.
     private static Map<String, String> chosen(Arguments given) {
         var chosen = new LinkedHashMap<String, String>();
         if (given.has("--config")) chosen.putAll(WorkerSetup.read(given.get("--config", "")));

@@ -25,7 +25,7 @@ public final class FormerClasses {
     private static final String UTILS = "org/apache/kafka/common/utils/";
     /// Kafka 4.4 has moved most classes of [#UTILS] here.
     private static final String INTERNALS = UTILS + "internals/";
-    /// Newer releases hide this class and its constructor. The jar that has it is that of the client.
+    /// Newer Kafka releases made this class and its constructor non-public. The class also identifies the client jar.
     static final String SYSTEM_TIME = UTILS + "SystemTime.class";
     /// The magic number and the version of a class file.
     private static final int HEADER_BYTES = 8;
@@ -39,7 +39,7 @@ public final class FormerClasses {
             out.putNextEntry(new ZipEntry(SYSTEM_TIME));
             out.write(madePublic(client.getInputStream(client.getEntry(SYSTEM_TIME)).readAllBytes()));
             for (ZipEntry each : Collections.list(client.entries())) {
-                // Looking for the former name passes over the classes that have not moved.
+                // A class that has not moved still exists under its former name, and is skipped.
                 String formerName = each.getName().replace(INTERNALS, UTILS);
                 if (!formerName.endsWith(".class") || client.getEntry(formerName) != null) continue;
                 out.putNextEntry(new ZipEntry(formerName));

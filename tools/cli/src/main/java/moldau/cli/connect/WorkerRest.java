@@ -24,7 +24,7 @@ final class WorkerRest {
     private static final Pattern PLAIN_LISTENER =
             Pattern.compile("(?i)http://([\\w.-]*|\\[[\\p{XDigit}:]+]):(\\d{1,5})");
     /// The worker gives a request up after 90 seconds.
-    private static final Duration PATIENCE = Duration.ofSeconds(100);
+    private static final Duration TIMEOUT = Duration.ofSeconds(100);
     private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final String host;
@@ -77,8 +77,8 @@ final class WorkerRest {
         return false;
     }
 
-    /// A worker that is starting answers every request with 404, and one before Kafka 3.9 has no `/health`. That one
-    /// says that a connector does not exist only after it has joined its group.
+    /// Whether the worker has joined its group. A starting worker answers every request with 404. Workers before Kafka
+    /// 3.9 have no `/health`, but they report a connector as unknown only after they have joined.
     private boolean isReady() throws IOException {
         if (send(request("/connectors")).statusCode() != 200) return false;
         int health = send(request("/health")).statusCode();
@@ -92,7 +92,8 @@ final class WorkerRest {
     String apply(ConnectorFile connector, ApacheProcess worker) {
         String path = "/connectors/" + URLEncoder.encode(connector.name(), UTF_8).replace("+", "%20") + "/config";
         try {
-            // The worker checks new settings against the database, which may be down when a service restarts.
+            // Unchanged settings are not sent again, because the worker validates them against the connector's
+            // database, which may be down when a service restarts.
             HttpResponse<String> stored = sendSettled(request(path), worker);
             if (stored.statusCode() == 200 && connector.settings().equals(json(stored))) return "is unchanged";
             HttpResponse<String> response = sendSettled(request(path).header("Content-Type", "application/json")
@@ -128,17 +129,18 @@ final class WorkerRest {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(address() + path)).timeout(PATIENCE);
+        return HttpRequest.newBuilder(URI.create(address() + path)).timeout(TIMEOUT);
     }
 
-    /// Each new connector starts a rebalance, during which the worker refuses requests with 409, or with 500.
+    /// Sends a request, and retries while the worker responds with 409 or 500 because of a rebalance. Each new
+    /// connector starts a rebalance.
     private HttpResponse<String> sendSettled(HttpRequest.Builder request, ApacheProcess worker) throws IOException {
         long beganNanos = System.nanoTime();
         while (true) {
             HttpResponse<String> response = send(request);
             boolean isRebalancing = response.statusCode() == 409
                     || response.statusCode() == 500 && response.body().contains("rebalance");
-            boolean isLate = System.nanoTime() - beganNanos > PATIENCE.toNanos();
+            boolean isLate = System.nanoTime() - beganNanos > TIMEOUT.toNanos();
             if (!isRebalancing || isLate || worker.endsWithin(PAUSE)) return response;
         }
     }

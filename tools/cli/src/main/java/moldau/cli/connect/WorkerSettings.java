@@ -24,7 +24,7 @@ final class WorkerSettings {
 
     private static final String APACHE = "org.apache.kafka.";
     private static final int REPLICAS_MAX = 3;
-    /// The clients of connectors inherit only the address from the worker.
+    /// The setting prefixes of the connectors' clients, which inherit only `bootstrap.servers` from the worker.
     private static final List<String> CLIENTS = List.of("producer.", "consumer.", "admin.");
     /// Every client has these settings too, but they do not describe the connection.
     private static final Set<String> NOT_SHARED = Set.of("client.id", "retries", "default.api.timeout.ms",
@@ -48,7 +48,7 @@ final class WorkerSettings {
         return AdminSettings.TABLE.has(key) && !NOT_SHARED.contains(key);
     }
 
-    /// Lets the worker and the clients of its connectors connect as a command would.
+    /// Adds the command's connection settings as defaults for the worker and its connectors' clients.
     WorkerSettings connectedBy(Map<String, String> connection) {
         // A client that the user has pointed elsewhere, or secured differently, must not get these credentials.
         List<String> clients = CLIENTS.stream()
@@ -57,7 +57,8 @@ final class WorkerSettings {
         connection.forEach((key, value) -> {
             if (!isOfConnection(key)) return;
             settings.putIfAbsent(key, forApache(key, value));
-            // The worker's own value counts, so that connectors never get a stronger login than the worker has.
+            // The clients get the worker's effective value, so that connectors never have more privileges than the
+            // worker.
             if (!key.equals(BROKERS)) clients.forEach(each -> settings.putIfAbsent(each + key, settings.get(key)));
         });
         return this;

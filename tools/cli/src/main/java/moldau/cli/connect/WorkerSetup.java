@@ -29,7 +29,8 @@ final class WorkerSetup {
     private final Terminal terminal;
     private final WorkerSettings settings;
     private final Map<String, String> connection;
-    /// Whether the worker's own settings say how to connect. They may name classes and providers that only it has.
+    /// Whether the worker's own settings define the connection. This command cannot use such settings, because they may
+    /// name classes and config providers that only the worker has.
     private final boolean connectsByItself;
 
     /// @param chosen the worker settings that the user has given
@@ -64,7 +65,9 @@ final class WorkerSetup {
         }
     }
 
-    /// @param name of the Connect cluster, from which its group and its topics get theirs
+    /// Returns the settings of a distributed worker.
+    ///
+    /// @param name the Connect cluster's name, from which the group id and the topic names are derived
     /// @param isPatient whether to wait for a cluster that is still starting, as Apache's scripts do
     WorkerSettings distributed(String name, boolean isPatient) {
         return settings.distributed(name + "-connect", () -> connectsByItself ? -1 : countBrokers(isPatient));

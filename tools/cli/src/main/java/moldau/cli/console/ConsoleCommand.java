@@ -49,7 +49,7 @@ public final class ConsoleCommand {
             Terminal terminal, Arguments given, ClusterClients cluster, StandaloneConsole.Setup setup) {
         Map<String, String> connection = ConsoleConnection.settings(cluster.settings());
         try (var clients = new CallerClients(() -> connection, null)) {
-            // A wrong address or password is explained better here than on a page.
+            // Connect now, so that a wrong address or password is reported in the terminal rather than on a web page.
             clients.knock();
             RegistryOption.remote(terminal, given, cluster)
                     .ifPresent(registry -> clients.withRegistry(() -> registry).schemas().level(SubjectNames.ALL));

@@ -36,7 +36,7 @@ final class ConsoleConnection {
         return !ConsumerSettings.TABLE.has(key) && !ProducerSettings.TABLE.has(key);
     }
 
-    /// A value that may be secret is replaced by a placeholder.
+    /// Returns the connection options for the commands that the console shows, with placeholders for possible secrets.
     static List<String> commandOptions(Arguments given) {
         var words = new ArrayList<>(fileOption(given));
         typedSettings(given).forEach((key, value) ->

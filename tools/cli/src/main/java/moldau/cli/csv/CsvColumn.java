@@ -31,21 +31,22 @@ final class CsvColumn {
     private long numbers;
     private long booleans;
     private long texts;
-    /// Without one, numbers in brackets are footnotes or area codes.
+    /// Whether some number has neither parentheses nor a trailing minus. If none has, cells such as `(7)` are taken for
+    /// footnotes or area codes, and not for negative numbers.
     private boolean hasOrdinaryNumber;
     private boolean hasOnlyAddresses = true;
     private boolean hasOnlyGrades = true;
     private boolean hasTrailingMinus;
-    /// The first cell of each sort; null until there is one.
+    /// The first text cell, and the first cells that are numbers in only one notation. Each is null until it is seen.
     private Cell firstText;
     private Cell onlyWithPoint;
     private Cell onlyWithComma;
-    /// Such as `1,234`, which is another number in each notation.
+    /// The first cell whose value depends on the decimal separator, such as `1,234`.
     private Cell ambiguous;
     private Kind kind;
     private Notation notation = Notation.POINT;
 
-    /// @param declared by a schema or by the user; [Kind#ANY] to go by the cells
+    /// @param declared the type that a schema or the user declares; [Kind#ANY] to infer it from the cells
     CsvColumn(String name, FieldType declared) {
         this.name = name;
         this.declared = declared;
@@ -74,7 +75,7 @@ final class CsvColumn {
         if (withPoint && withComma && hasSeparator && ambiguous == null) ambiguous = new Cell(line, cell);
     }
 
-    /// The cell as it is read if it is a number.
+    /// Normalizes a cell for number parsing: full-width digits, accounting negatives and, in declared numbers, padding.
     private String plain(String text) {
         String cell = text.strip();
         if (FULL_WIDTH.matcher(cell).lookingAt()) cell = Normalizer.normalize(cell, Normalizer.Form.NFKC);
@@ -102,7 +103,7 @@ final class CsvColumn {
         };
     }
 
-    /// Whether this line has the only cell that keeps the column from being one of numbers.
+    /// Whether this line has the only text cell of an otherwise numeric column, which suggests a unit such as `kg`.
     boolean hasUnitIn(long line) {
         return texts == 1 && numbers > 1 && firstText.line == line && !firstText.text.matches(".*\\d\\d.*");
     }
@@ -113,11 +114,12 @@ final class CsvColumn {
         return onlyWithPoint != null ? Notation.POINT : Notation.COMMA;
     }
 
-    /// Only the column's own cells decide its notation, because the columns of one file can have different sources.
+    /// Chooses the column's type and decimal notation. Only its own cells count, because the columns of one file can
+    /// have different sources.
     ///
-    /// @param given by the user; null if none is
-    /// @param isPointDecimal whether `1.234` may be read as a fraction without proof
-    /// @param notice is told if a column of numbers is read as text because of a few cells
+    /// @param given the notation from `--decimal`, or null
+    /// @param isPointDecimal whether `1.234` may be read as a fraction without other evidence
+    /// @param notice receives a warning if a mostly numeric column is read as text
     void settle(Notation given, boolean isPointDecimal, Consumer<String> notice) {
         kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
                 : booleans > 0 && numbers + texts == 0 ? Kind.BOOLEAN : Kind.TEXT;
@@ -146,7 +148,7 @@ final class CsvColumn {
         String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
         if (cell.isEmpty() || MISSING.contains(cell)) return null;
         if (kind == Kind.NUMBER && notation.accepts(cell)) return notation.parse(cell);
-        // So many digits are otherwise an id, but a schema may ask for an unsigned number or a decimal.
+        // Very long digit strings normally count as ids, but a schema may declare an unsigned number or a decimal.
         if (kind == Kind.NUMBER && notation.acceptsAnyLength(cell)) return notation.parse(cell);
         if (kind == Kind.NUMBER && cell.matches("-?Infinity")) return cell;
         if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {

@@ -173,9 +173,9 @@ public final class CsvFile {
         return isExport && row.quoted().get(index) && !row.quoted().get(offsetIndex);
     }
 
-    /// An export that a spreadsheet has saved with another separator may have decimal commas, and is read by columns,
-    /// apart from lists and objects, which may need no quotes there. Where a schema names the type, only the cells
-    /// count that a column would read otherwise.
+    /// Whether this cell of an export is typed by its own syntax rather than by its column. If a spreadsheet has saved
+    /// the export with another separator, it may have decimal commas, so this holds only for quoted cells, lists and
+    /// objects. If a schema declares the type, it holds only for cells that the column would parse differently.
     private boolean showsItsType(CsvRow row, int index) {
         if (!isExport || texts.contains(index)) return false;
         String cell = text(row, index);
@@ -235,7 +235,8 @@ public final class CsvFile {
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
 
-    /// Files with different columns may have been joined. The cells of the later ones would get the wrong names.
+    /// Rejects a row that looks like a different header. If files with different columns were concatenated, the later
+    /// rows would get the wrong field names.
     private void refuseOtherHeader(CsvRow row, Set<String> known) {
         int count = 0;
         for (String each : row.cells()) if (known.contains(each.replace("\ufeff", ""))) count++;
@@ -283,7 +284,7 @@ public final class CsvFile {
         return isExport ? CsvLine.original(row.cells().get(index)) : row.cells().get(index);
     }
 
-    /// A whole key or value. In an export, quotes tell an empty one from null.
+    /// Returns a cell as the bytes of a record's key or value. In an export, quotes distinguish empty from null.
     private byte[] whole(CsvRow row, int index) {
         if (index < 0) return null;
         String cell = text(row, index);
@@ -317,16 +318,16 @@ public final class CsvFile {
         return PlainJson.write(fields).getBytes(StandardCharsets.UTF_8);
     }
 
-    /// The cells decide this, and not their values, because a schema turns an empty cell into an empty text.
+    /// Whether the row has no fields. This checks the raw cells, because a schema can turn an empty cell into `""`.
     private boolean isEmpty(CsvRow row) {
         return nulls(row).isEmpty() && IntStream.range(0, names.size())
                 .filter(i -> isField(names.get(i)) && (isExport || i != keyIndex && i != timeIndex))
                 .allMatch(i -> row.cells().get(i).isEmpty() && !isQuotedAsText(row, i));
     }
 
-    /// Whether `consume` or the console has written all of a record in this row. A tombstone then needs no column
-    /// `_value`, which exports of release 0.4.0 lack. `select *` has the same columns and leaves values out, but writes
-    /// a space in place of the `T` in a time.
+    /// Whether `consume` or the console exported this row, so that it holds a complete record. An empty row is then a
+    /// tombstone even without the column `_value`, which exports of release 0.4.0 lack. Exports of `select *` have the
+    /// same columns but may omit values. They are recognized by a space instead of the `T` in the timestamp.
     private boolean isWholeRecord(CsvRow row) {
         return CsvColumns.beginsWithRecordParts(names) && row.cells().getFirst().indexOf('T') > 0
                 && !row.quoted().get(names.indexOf(CsvColumns.PARTITION));
@@ -349,7 +350,8 @@ public final class CsvFile {
         }
     }
 
-    /// The text `-5` is exported with the apostrophe of a formula, and the number without it.
+    /// Whether quotes or an apostrophe mark the cell as a string. The string `-5` is exported with a leading
+    /// apostrophe, so that spreadsheets do not run it as a formula, and the number -5 without one.
     private boolean hasTextMark(CsvRow row, int index) {
         return isQuotedAsText(row, index) || row.cells().get(index).startsWith("'");
     }

@@ -20,7 +20,7 @@ import moldau.registry.record.CsvLine;
 ///
 /// @param header if the names come from the command line, its line is the one before the first row
 record CsvLayout(char separator, CsvRow header) {
-    /// In the order in which they win a tie. Commas also occur within texts and numbers.
+    /// The candidate separators, in tie-break order. The comma is last, because it also occurs in texts and numbers.
     private static final String SEPARATORS = "\t;|,";
     private static final int SAMPLE_ROWS = 100;
     private static final int SAMPLE_CHARS = 1 << 20;
@@ -130,8 +130,8 @@ record CsvLayout(char separator, CsvRow header) {
         throw noHeader(sample.getFirst(), "it looks like a comment");
     }
 
-    /// Whether a row that fills its columns is more likely a title than their names. Above a column of numbers, the
-    /// real names would be refused as a row of units, but above texts nothing else shows them.
+    /// Whether a full-width row is more likely a title than the header. In a file with numeric columns, a wrong guess
+    /// is caught later, when the real header is rejected as a row of units. With only text columns, it is not.
     private static boolean isTitleAbove(CsvRow row, List<CsvRow> below) {
         if (below.size() < 2 || row.cells().size() < 2) return false;
         if (!below.getFirst().cells().stream().allMatch(each -> each.matches("\\D+"))) return false;

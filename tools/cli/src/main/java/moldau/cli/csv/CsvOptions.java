@@ -73,7 +73,7 @@ public record CsvOptions(
         }
     }
 
-    /// Whether the user has said where the table begins, so that nothing about its first and last rows is doubted.
+    /// Whether the user has specified the header, which turns off the checks for title, unit and total rows.
     boolean isLayoutGiven() {
         return headerLine > 0 || !names.isEmpty();
     }

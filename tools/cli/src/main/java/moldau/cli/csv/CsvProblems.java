@@ -4,7 +4,7 @@ import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Words the reasons for refusing a CSV or JSON file.
+/// Builds the errors for rejected CSV or JSON input.
 public final class CsvProblems {
     private CsvProblems() {}
 

@@ -31,10 +31,10 @@ import moldau.registry.record.TimeText;
 /// @param zone of the times that name none
 /// @param unit of numbers since 1970; null to go by their size
 public record CsvTimes(DateTimeFormatter format, ZoneId zone, EpochUnit unit) {
-    /// A shorter number is a spreadsheet's count of days, or a date without separators.
+    /// Matches epoch timestamps. A shorter number is a spreadsheet's count of days, or a date without separators.
     private static final Pattern SINCE_1970 = Pattern.compile("\\d{9,19}(\\.\\d{1,9})?");
 
-    /// Tells the user once of each unit that the size of a number has suggested.
+    /// Tells the user which time unit was guessed from the magnitude of an epoch timestamp, once per unit.
     public static final class UnitReport {
         private final CsvTimes times;
         private final Consumer<String> notice;
@@ -110,7 +110,7 @@ public record CsvTimes(DateTimeFormatter format, ZoneId zone, EpochUnit unit) {
                 && zone.getRules().getValidOffsets(LocalDateTime.ofInstant(inUtc, ZoneOffset.UTC)).size() != 1;
     }
 
-    /// What the user is told of the first time that [#isUnclear].
+    /// Returns the warning for a timestamp that a daylight saving change repeats or skips (see [#isUnclear]).
     public String unclearNotice(long line) {
         return "line " + line + " has a time that " + zone + " repeats or skips when its clocks change; such times get"
                 + " the offset from before the change";

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// Finds out whether the last row of a table holds the totals of the others, and would double each sum as a record.
+/// Detects a final row of totals, which would double every sum if it were imported as a record.
 ///
 /// A label such as `Total` is proof enough. A longer label, or an empty first cell, also occurs in ordinary rows. It
-/// counts only if no other row has the like, and a number of the row is the sum of its column.
+/// counts only if no other row has such a cell, and a number in the row equals the sum of its column.
 final class CsvTotals {
     private static final String WORDS = "totals?|totale|totaal|sum|summe|gesamt|gesamtsumme|somme|suma";
     private static final Pattern LABEL = Pattern.compile("(?i)(grand )?(" + WORDS + "):?");
@@ -20,7 +20,7 @@ final class CsvTotals {
     private final CsvRow last;
     private final BigDecimal[] sums;
     private final long[] addends;
-    /// The column in which the last row differs from those seen so far as a row of totals does; -1 for none.
+    /// The column where only the last row so far has a sign of totals (a label, or an empty first cell); -1 for none.
     private int marked;
 
     /// @param columns with their types settled

@@ -41,7 +41,7 @@ enum Notation {
         return cell.matches("-?\\d{1,400}(?:[" + decimal + "]\\d{1,400})?(?:[eE][-+]?\\d{1,3})?");
     }
 
-    /// @param cell one that this accepts
+    /// Parses a cell that is a valid number in this notation.
     BigDecimal parse(String cell) {
         return PlainJson.number(grouping.matcher(cell).replaceAll("").replace(decimal, '.').replace('−', '-'));
     }

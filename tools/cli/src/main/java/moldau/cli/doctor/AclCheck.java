@@ -44,7 +44,8 @@ final class AclCheck {
         return shown;
     }
 
-    /// A useless allow ACL shows when its client is refused. A useless deny ACL never does.
+    /// Reports an ineffective deny ACL as a failure, because nobody would notice it otherwise. An ineffective allow ACL
+    /// is only a warning, because its client gets authorization errors.
     private static CheckResult result(Acl acl, AclFlaws.Flaw flaw) {
         var result = CheckResult.failed(STEP, Rules.text(acl) + ", but " + flaw.text() + ".",
                 "Add the corrected ACL with `moldau acl grant`, and remove this one with `moldau acl revoke`.");

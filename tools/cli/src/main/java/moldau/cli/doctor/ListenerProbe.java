@@ -95,7 +95,7 @@ final class ListenerProbe {
         } catch (SSLException e) {
             usesTls |= String.valueOf(e.getMessage()).contains("Received fatal alert");
         } catch (IOException _) {
-            // The listener closed the connection. What was learned up to then stands.
+            // The listener closed the connection. The findings so far remain valid.
         } catch (Malformed _) {
             if (service != Service.BROKER && service != Service.CONTROLLER) service = Service.OTHER;
         }
@@ -147,7 +147,7 @@ final class ListenerProbe {
         return correspondence.answer(ByteBuffer.wrap(socket.getInputStream().readNBytes(size))).response();
     }
 
-    /// Notes what the listener shows and asks for in a TLS handshake.
+    /// Records the listener's certificate, and whether the listener requests a client certificate.
     private final class HandshakeWitness implements X509TrustManager, X509KeyManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String type) {

@@ -13,7 +13,7 @@ import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 /// Checks that a controller is active and that all voters follow it. A broker forwards the request to the controller.
 final class QuorumCheck {
     private static final String STEP = "quorum";
-    /// Voters fetch twice a second.
+    /// A voter counts as down after this long without a fetch. Healthy voters fetch twice a second.
     private static final long SILENT_MS = 5_000;
 
     private QuorumCheck() {}

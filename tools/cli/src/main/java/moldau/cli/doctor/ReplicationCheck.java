@@ -59,7 +59,8 @@ final class ReplicationCheck {
         this.registered = registeredBrokers();
     }
 
-    /// A broker that is down can still be given replicas. Brokers before Kafka 4.0 do not list such brokers.
+    /// Counts the brokers including fenced ones, which can still be assigned replicas. Brokers before Kafka 4.0 do not
+    /// list fenced brokers.
     private int registeredBrokers() {
         try {
             var all = (DescribeClusterResponse) requests.ask(at,

@@ -22,7 +22,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Splits a file into JSON values: the elements of its one array, or else its values one after another. Only one value
 /// at a time is in memory.
 public final class JsonFile {
-    /// Readers disagree about which of two fields with one name counts.
+    /// Rejects duplicate field names, because JSON parsers disagree about which value wins.
     private static final JsonFactory JSON =
             JsonFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
     /// Far more than a record may have by default, and little enough for the heap to hold a tree of it.
@@ -31,7 +31,7 @@ public final class JsonFile {
     private final Path file;
     private final CsvEncoding encoding;
     private final String arrayField;
-    /// How the file's value begins; null unless it has exactly one.
+    /// The first token of the file's only top-level value; null unless the file has exactly one.
     private final JsonToken only;
 
     /// @param notice is told if the encoding is a guess
@@ -55,7 +55,7 @@ public final class JsonFile {
         return only == JsonToken.START_OBJECT;
     }
 
-    /// How the file is read.
+    /// Describes the detected layout and encoding for the user.
     public String reading() {
         return (arrayField != null ? "the JSON array in " + CsvProblems.quoted(arrayField)
                 : only == JsonToken.START_ARRAY ? "a JSON array" : "JSON values") + ", " + encoding.charset().name();

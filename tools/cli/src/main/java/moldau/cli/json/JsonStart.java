@@ -13,7 +13,7 @@ public enum JsonStart {
     ARRAY,
     OTHER;
 
-    /// So much of a first line is enough.
+    /// How many bytes of the first line are examined.
     private static final int BYTES_MAX = 8 << 10;
     private static final Pattern OPEN =
             Pattern.compile("[\\[{][\\s\\[{]*|[\\[{][\\s\\[{]*\".*[\\[{,]", Pattern.DOTALL);

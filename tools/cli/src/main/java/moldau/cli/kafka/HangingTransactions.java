@@ -19,8 +19,8 @@ import moldau.client.TransactionStates;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 import moldau.wire.message.MetadataResponse;
 
-/// `kafka-transactions.sh find-hanging`: transactions that are open in a partition for longer than any may be,
-/// and that their coordinator does not know of: nobody will end them (KIP-664).
+/// `kafka-transactions.sh find-hanging`: finds transactions that have been open in a partition for longer than the
+/// maximum timeout and are unknown to their coordinator, so that they will never complete (KIP-664).
 final class HangingTransactions {
     private static final int MINUTES_MAX = 15;
 

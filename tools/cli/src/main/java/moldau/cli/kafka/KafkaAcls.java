@@ -31,7 +31,7 @@ import moldau.wire.acl.ResourceType;
 
 /// `kafka-acls.sh`: adds, removes and lists access rules.
 final class KafkaAcls {
-    private static final Map<ResourceType, Set<AclOperation>> MAKES_SENSE = Map.of(
+    private static final Map<ResourceType, Set<AclOperation>> VALID_OPERATIONS = Map.of(
             ResourceType.TOPIC, Set.of(AclOperation.READ, AclOperation.WRITE, AclOperation.CREATE,
                     AclOperation.DESCRIBE, AclOperation.DELETE, AclOperation.ALTER, AclOperation.DESCRIBE_CONFIGS,
                     AclOperation.ALTER_CONFIGS),
@@ -45,7 +45,7 @@ final class KafkaAcls {
             ResourceType.DELEGATION_TOKEN, Set.of(AclOperation.DESCRIBE),
             ResourceType.USER, Set.of(AclOperation.CREATE_TOKENS, AclOperation.DESCRIBE_TOKENS));
 
-    /// What is said of whom, but of what.
+    /// An ACL without its resource, like Kafka's `AccessControlEntry`.
     private record Entry(String principal, String host, AclOperation operation, AclPermission permission) {
         static Entry of(Acl acl) {
             return new Entry(acl.principal(), acl.host(), AclOperation.of(acl.operation()),
@@ -185,7 +185,7 @@ final class KafkaAcls {
             throw given.grammar().misused(
                     "--add needs --allow-principal or --deny-principal.");
         }
-        // Apache Kafka's script stores such ACLs, so this one only warns.
+        // Apache Kafka's script accepts ACLs that can match no client, so this script only warns about them.
         AclFlaws flaws = AclFlaws.of(cluster.admin());
         rules.values().stream().flatMap(Set::stream).flatMap(each -> flaws.find(each.principal, each.host).stream())
                 .distinct().forEach(flaw -> terminal.err().println("warning " + flaw.text()));
@@ -261,7 +261,7 @@ final class KafkaAcls {
         return String.join("\n", lines);
     }
 
-    // What the options add up to.
+    // The methods below translate the command's options into ACLs.
 
     private Map<Resource, Set<Entry>> rules() {
         var rules = new LinkedHashMap<Resource, Set<Entry>>();
@@ -288,7 +288,7 @@ final class KafkaAcls {
                 else if (each.type() == ResourceType.GROUP) put(rules, each, AclOperation.READ);
             }
         }
-        rules.forEach(this::checkSense);
+        rules.forEach(this::checkOperations);
         return rules;
     }
 
@@ -297,8 +297,8 @@ final class KafkaAcls {
                 .addAll(entries(new LinkedHashSet<>(List.of(operations))));
     }
 
-    private void checkSense(Resource resource, Set<Entry> entries) {
-        Set<AclOperation> all = MAKES_SENSE.getOrDefault(resource.type(), Set.of());
+    private void checkOperations(Resource resource, Set<Entry> entries) {
+        Set<AclOperation> all = VALID_OPERATIONS.getOrDefault(resource.type(), Set.of());
         for (Entry each : entries) {
             if (each.operation() == AclOperation.ALL || all.contains(each.operation())) continue;
             var names = new TreeMap<String, AclOperation>();

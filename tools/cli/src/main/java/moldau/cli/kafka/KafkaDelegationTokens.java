@@ -27,7 +27,7 @@ import moldau.wire.message.ExpireDelegationTokenResponse;
 import moldau.wire.message.RenewDelegationTokenRequest;
 import moldau.wire.message.RenewDelegationTokenResponse;
 
-/// `kafka-delegation-tokens.sh`: who is logged in lets others act for it, for a while (KIP-48).
+/// `kafka-delegation-tokens.sh`: creates, renews, expires and describes delegation tokens (KIP-48).
 final class KafkaDelegationTokens {
     private static final String ROW = "%n%-15s %-30s %-15s %-15s %-25s %-15s %-15s %-15s%n";
     private static final DateTimeFormatter TIME =
@@ -44,7 +44,7 @@ final class KafkaDelegationTokens {
         this.links = links;
     }
 
-    /// A principal as options have it.
+    /// A principal from the command line, such as `User:alice`.
     private record Principal(String type, String name) {}
 
     static int run(Terminal terminal, List<String> words) {

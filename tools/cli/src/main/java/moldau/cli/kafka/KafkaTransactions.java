@@ -18,7 +18,7 @@ import moldau.client.Unreachable;
 import moldau.wire.message.DescribeProducersResponse;
 import moldau.wire.message.ListTransactionsRequest;
 
-/// `kafka-transactions.sh`: what producers have open, and ending it for them.
+/// `kafka-transactions.sh`: lists, describes and aborts transactions.
 final class KafkaTransactions {
     private static final List<String> VERBS = List.of("list", "describe", "describe-producers", "abort",
             "find-hanging", "forceTerminateTransaction");

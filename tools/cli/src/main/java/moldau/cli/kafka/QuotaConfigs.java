@@ -21,8 +21,8 @@ import moldau.wire.message.DescribeClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasResponse;
 import moldau.wire.message.DescribeClientQuotasResponse.Entry;
 
-/// What `kafka-configs.sh` says and changes of users, clients and addresses: their quotas, and through [UserConfigs]
-/// the credentials of users.
+/// The part of `kafka-configs.sh` that describes and alters the quotas of users, clients and IP addresses. It passes
+/// SCRAM credentials on to [UserConfigs].
 final class QuotaConfigs {
     static final String USERS = "users";
     static final String CLIENTS = "clients";
@@ -30,7 +30,7 @@ final class QuotaConfigs {
     /// The name of the default entity.
     static final String DEFAULT = "";
 
-    /// The tool's types of entities, and the protocol's.
+    /// Maps each `--entity-type` to the protocol's quota entity type.
     static final Map<String, String> TYPES = Map.of(USERS, "user", CLIENTS, "client-id", IPS, "ip");
 
     private static final Set<String> CLIENT_KEYS =
@@ -44,8 +44,10 @@ final class QuotaConfigs {
     private final PrintStream out;
     private final List<Part> parts;
 
-    /// @param type as the tool calls it
-    /// @param name null for all of that type
+    /// One component of a quota entity.
+    ///
+    /// @param type the value of `--entity-type`
+    /// @param name null for all entities of that type
     record Part(String type, String name) {}
 
     /// @param parts one, or a user and a client, in the order of the command line
@@ -58,7 +60,7 @@ final class QuotaConfigs {
     void describe() {
         Part first = parts.getFirst();
         boolean hasCredentials = isUserAlone() && !DEFAULT.equals(first.name);
-        // Controllers tell of credentials, and of no quotas.
+        // Controllers can describe SCRAM credentials, but not quotas.
         if (!hasCredentials || !admin.links().areToControllers()) {
             entries().stream().map(QuotaConfigs::line).sorted().forEach(out::println);
         }
@@ -99,14 +101,14 @@ final class QuotaConfigs {
         return null;
     }
 
-    /// In the order of Kafka's lines, which is that of a hash table of this size.
+    /// Returns the quota values in the order that Kafka's tool prints, which is that of a `HashMap` of this capacity.
     private static Map<String, Double> values(Entry entry) {
         var values = new HashMap<String, Double>(entry.values().size());
         for (var each : entry.values()) values.put(each.key(), each.value());
         return values;
     }
 
-    /// Each part has a name by now.
+    /// Alters the entity's quotas or SCRAM credentials. Every part of the entity must have a name.
     void alter(Map<String, String> set, List<String> unset) {
         checkKeys(set.keySet(), "added");
         checkKeys(unset, "deleted");

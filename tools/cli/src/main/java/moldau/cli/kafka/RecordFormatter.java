@@ -15,15 +15,15 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 
-/// What `kafka-console-consumer.sh` prints of a record: Kafka's formatters, under today's names and those
-/// that older instructions tell people to use.
+/// Prints records for the console consumers. Supports Kafka's built-in formatters, under their current and former class
+/// names.
 interface RecordFormatter {
     String TOOLS = "org.apache.kafka.tools.consumer.";
 
     /// @param deliveries how often a share group has delivered it; 0 for other readers
     void print(Received record, int deliveries);
 
-    /// As the options of a console consumer say.
+    /// Creates the formatter that a console consumer's options select.
     static RecordFormatter of(Terminal terminal, Arguments given) {
         Map<String, String> printing = Tool.settings(given, "--formatter-config", "--property");
         ClientSettings.warn(terminal.err(), printing, Formatter.PROPERTIES);
@@ -34,9 +34,11 @@ interface RecordFormatter {
         return of(given.get("--formatter", ""), terminal.out(), printing, given.grammar());
     }
 
-    /// @param name of the class; empty for the default one
-    /// @param properties of the default one
-    /// @throws Failure if the formatter is none of those that are here
+    /// Creates a formatter by its class name.
+    ///
+    /// @param name empty for the default formatter
+    /// @param properties the settings of the default formatter
+    /// @throws Failure if the formatter is not built in
     static RecordFormatter of(String name, PrintStream out, Map<String, String> properties, Grammar grammar) {
         return switch (simple(name)) {
             case "", "DefaultMessageFormatter", "LoggingMessageFormatter" ->
@@ -68,7 +70,7 @@ interface RecordFormatter {
         return name.isEmpty() ? "" : "." + name;
     }
 
-    /// One a line.
+    /// Prints a coordinator's record on one line, if `types` accepts its record type.
     private static void print(PrintStream out, CoordinatorText kind, Received record, IntPredicate types) {
         String line;
         try {

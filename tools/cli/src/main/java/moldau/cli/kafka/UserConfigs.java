@@ -12,7 +12,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Users;
 import moldau.wire.ScramMechanism;
 
-/// What `kafka-configs.sh` says and changes of users: their SCRAM credentials.
+/// The part of `kafka-configs.sh` that describes and alters the SCRAM credentials of users.
 ///
 /// ```text
 ///   --add-config 'SCRAM-SHA-512=[iterations=8192,password=secret]'   --delete-config SCRAM-SHA-512
@@ -39,7 +39,7 @@ final class UserConfigs {
         });
     }
 
-    /// Every key is that of a credential.
+    /// Sets and deletes a user's SCRAM credentials. Every key must name a SCRAM mechanism.
     void alter(String name, Map<String, String> set, List<String> unset) {
         for (String each : unset) users.remove(name, ScramMechanism.of(each));
         set.forEach((key, text) -> set(name, ScramMechanism.of(key), text));

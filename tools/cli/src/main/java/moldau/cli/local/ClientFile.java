@@ -4,13 +4,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/// The `client.properties` of a secure node in this folder: commands beside it log in without being told how.
+/// The `client.properties` of a secure node in the working directory. Commands run there use it to authenticate
+/// automatically.
 public final class ClientFile {
     private static final Path FILE = Path.of(NodeFolders.SECURE, "client.properties");
 
     private ClientFile() {}
 
-    /// Settings to log in at `brokers`; none if they are not those of the file, who must not see a password.
+    /// Returns the file's client settings if `brokers` equals its `bootstrap.servers`. Otherwise returns an empty map,
+    /// so that the password is never sent to other brokers.
     public static Map<String, String> of(String brokers) {
         if (!Files.isReadable(FILE)) return Map.of();
         Map<String, String> settings = SettingsFile.read(FILE.toString());

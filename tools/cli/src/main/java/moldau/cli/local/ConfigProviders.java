@@ -16,8 +16,7 @@ import moldau.base.settings.PropertiesText;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Values that a file of settings leaves to other places (KIP-297, KIP-421), so that secrets need not stand
-/// in it:
+/// Resolves config provider placeholders in a properties file (KIP-297, KIP-421), which keep secrets out of it:
 ///
 /// ```text
 ///   config.providers=file,env
@@ -27,8 +26,8 @@ import moldau.cli.terminal.Failure;
 ///   sasl.jaas.config=${env:JAAS}
 /// ```
 ///
-/// The three providers of Kafka are here; no class is loaded. What comes over the wire is never looked up:
-/// a client could read files with it (T34).
+/// Kafka's three providers are built in, and no class is loaded. Values from requests are never resolved, because a
+/// client could then read the node's files (T34).
 public final class ConfigProviders {
     private static final String LIST = "config.providers";
     private static final String KAFKAS = "org.apache.kafka.common.config.provider.";
@@ -42,14 +41,14 @@ public final class ConfigProviders {
         this.environment = environment;
     }
 
-    /// Finds a value by a path, empty if there was none, and a key.
+    /// Looks up the value of `${provider:path:key}`. The path is empty if the placeholder has none.
     private interface Provider {
         String value(String path, String key);
     }
 
-    /// The same settings with values in their places, and without those of the providers.
+    /// Returns the settings with their placeholders resolved, and without the `config.providers` settings.
     ///
-    /// @throws Failure naming the setting, never a value, if a provider or what it is asked for is not there
+    /// @throws Failure if a provider or a referenced value is missing. The message never contains a resolved value.
     public static Map<String, String> filled(Map<String, String> given, Map<String, String> environment) {
         String names = given.getOrDefault(LIST, "").strip();
         if (names.isEmpty()) return given;
@@ -105,7 +104,7 @@ public final class ConfigProviders {
         }
     }
 
-    /// @param roots below which files may be; anywhere if empty
+    /// @param roots the directories that the file must be in (`allowed.paths`); empty to allow any file
     private static String read(List<Path> roots, Path file, Function<byte[], String> find) {
         Path plain = file.toAbsolutePath().normalize();
         if (!roots.isEmpty() && roots.stream().noneMatch(plain::startsWith)) return null;

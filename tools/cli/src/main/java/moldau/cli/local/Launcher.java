@@ -8,14 +8,15 @@ import java.util.List;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// `moldau` as a process: how another one is started and ended, and how a node is known among those of this machine.
+/// Starts and stops other `moldau` processes, and recognizes nodes among the processes of this machine.
 public final class Launcher {
-    /// As `bin/launch.sh` names it to Java.
+    /// The main class that `bin/launch.sh` passes to the JVM.
     private static final String ENTRY_POINT = "moldau.cli.Main";
 
     private Launcher() {}
 
-    /// The launcher we were started by, or Java as this process has it.
+    /// Returns the command that starts another `moldau` process: the script in `MOLDAU_HOME`, or else this JVM's `java`
+    /// with the same class path.
     public static List<String> command() {
         String home = System.getenv("MOLDAU_HOME");
         if (home != null && Files.isExecutable(Path.of(home, "moldau"))) return List.of(home + "/moldau");
@@ -24,16 +25,16 @@ public final class Launcher {
                 "-cp", System.getProperty("java.class.path"), ENTRY_POINT);
     }
 
-    /// Asks a process to end in good order, and does not wait.
+    /// Requests a graceful shutdown of a process, and does not wait.
     ///
-    /// @throws Failure if this user may not
+    /// @throws Failure if this user may not signal the process
     public static void stop(ProcessHandle process) {
         if (!process.destroy() && process.isAlive()) throw notOurs(process);
     }
 
     /// Ends a process as `kill -9` does, and does not wait.
     ///
-    /// @throws Failure if this user may not
+    /// @throws Failure if this user may not signal the process
     public static void kill(ProcessHandle process) {
         if (!process.destroyForcibly() && process.isAlive()) throw notOurs(process);
     }

@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import moldau.wire.ScramMechanism;
 import moldau.wire.record.UserScramCredentialRecord;
 
-/// A user who is about to be: a password that nobody can guess, and a file for its clients.
+/// Generates the random password, the SCRAM credential and the client properties file of a new user.
 public final class NewUser {
-    /// Without letters that look alike.
+    /// The password alphabet, without easily confused characters such as `0` and `O`.
     private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnpqrstuvwxyz23456789";
-    /// 139 bits.
+    /// This length gives a password about 139 bits of entropy.
     private static final int PASSWORD_LETTERS = 24;
     private static final String MECHANISM = "SCRAM-SHA-512";
     private static final int ITERATIONS = 8_192;
@@ -27,7 +27,7 @@ public final class NewUser {
         return password.toString();
     }
 
-    /// What a cluster keeps to know the user by.
+    /// Creates the metadata record with the user's salted SCRAM credential.
     public static UserScramCredentialRecord credential(String user, String password) {
         ScramMechanism mechanism = ScramMechanism.of(MECHANISM);
         var salt = new byte[SALT_BYTES];
@@ -38,17 +38,18 @@ public final class NewUser {
                 .withIterations(ITERATIONS);
     }
 
-    /// Writes what any Kafka client needs to log in as this user, where another does so by `connection`.
+    /// Writes a properties file with which any Kafka client can authenticate as this user.
     ///
-    /// @param connection settings of somebody who is in; without its own keys
+    /// @param connection an existing client's settings. Its address, protocol and truststore are copied, but not its
+    ///     credentials.
     public static void write(Path file, Map<String, String> connection, String user, String password) {
         write(file, connection, MODULE + " required username=\"" + quoted(user) + "\" password=\"" + quoted(password)
                 + "\";");
     }
 
-    /// The same for somebody whose log-in is written already.
+    /// Writes a client properties file for an existing JAAS entry.
     ///
-    /// @param login a `sasl.jaas.config`
+    /// @param login the value of `sasl.jaas.config`
     public static void write(Path file, Map<String, String> connection, String login) {
         var settings = new TreeMap<String, String>();
         for (String each : new String[] {"bootstrap.servers", "security.protocol", "ssl.truststore.type",
@@ -70,7 +71,7 @@ public final class NewUser {
         return value.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 
-    /// As files of properties have it; certificates over several lines.
+    /// Escapes a value for a properties file. Multi-line values such as certificates get continuation lines.
     public static String escaped(String value) {
         return value.replace("\\", "\\\\").strip().replace("\n", "\\n\\\n  ");
     }

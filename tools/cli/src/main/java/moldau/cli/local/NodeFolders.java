@@ -6,16 +6,17 @@ import java.util.List;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// The folders that nodes have where they were started, so that commands typed there need no address.
+/// The directories that nodes create in their working directory. Commands run there use them to find the node's
+/// address.
 public final class NodeFolders {
-    /// Of the node that was told nothing.
+    /// The directory of a development node, which is started without any configuration.
     public static final String DEVELOPMENT = "moldau-data";
-    /// Of a node made by `--listen` or `--join`.
+    /// The directory of a node created by `--listen` or `--join`.
     public static final String JOINED = "moldau-node";
-    /// Of a node made by `--secure`.
+    /// The directory of a node created by `--secure`.
     public static final String SECURE = "moldau-secure";
 
-    /// Their data directories.
+    /// The data directories of development, joined and secure nodes.
     public static final List<String> DATA = List.of(DEVELOPMENT, JOINED + "/data", SECURE + "/data");
     /// The configuration file of the Debian service.
     public static final Path SERVICE = Path.of("/etc/moldau/server.properties");
@@ -28,14 +29,15 @@ public final class NodeFolders {
     public static String serviceFile(Path directory, Path service) {
         boolean hasOwn = Files.exists(directory.resolve(LocalCluster.FOLDER))
                 || DATA.stream().anyMatch(each -> Files.exists(directory.resolve(each)));
-        // A file in a directory that this user cannot enter is neither known to exist nor known not to.
+        // Files.notExists is false if this user cannot enter the directory, so that case is reported as a permission
+        // error.
         if (hasOwn || Files.notExists(service)) return null;
         if (Files.isReadable(service)) return service.toString();
         throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to read " + service)
                 .hint("for the service", "run the same command with sudo");
     }
 
-    /// Where the node of this folder listens, or the cluster here, or else where a node would.
+    /// Returns the address of the node or local cluster in the working directory, or else `127.0.0.1:9092`.
     public static String addressHere() {
         for (String data : DATA) {
             NodeFile file = NodeFile.read(data);

@@ -9,11 +9,11 @@ import moldau.base.settings.SavedText;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Files that nobody but their owner may read, at no moment.
+/// Writes files that only their owner can read, from the moment they are created.
 public final class SecretFile {
     private SecretFile() {}
 
-    /// A folder of such files.
+    /// Creates a directory that only its owner can access, unless it exists.
     public static void folder(Path folder) {
         try {
             if (!Files.exists(folder)) make(folder, true);
@@ -35,9 +35,9 @@ public final class SecretFile {
         }
     }
 
-    /// Of a file that somebody names instead of typing a secret.
+    /// Reads a secret from the first line of a file.
     ///
-    /// @param what is expected there, for complaints
+    /// @param what describes the expected content in the error message
     public static String firstLine(String file, String what) {
         try {
             String first = SavedText.of(Files.readAllBytes(Path.of(file))).lines().findFirst().orElse("");

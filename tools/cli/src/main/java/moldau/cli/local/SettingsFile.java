@@ -11,11 +11,11 @@ import moldau.broker.config.NodeSettings;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// A file of properties that somebody named: a node's, or a client's.
+/// Reads a node's or a client's properties file that the user has named.
 public final class SettingsFile {
     private SettingsFile() {}
 
-    /// Its keys and values, with those that it leaves to `config.providers`.
+    /// Reads the file, and resolves its `config.providers` placeholders.
     ///
     /// @throws Failure if it cannot be read
     public static Map<String, String> read(String file) {
@@ -33,7 +33,7 @@ public final class SettingsFile {
         }
     }
 
-    /// A `server.properties`, as it stands.
+    /// Reads and validates a `server.properties`, without applying any overrides.
     ///
     /// @throws Failure if it cannot be read or a setting is wrong
     public static NodeSettings ofNode(String file) {

@@ -1,2 +1,2 @@
-/// What lies on this machine: folders of nodes and clusters, files of settings and of secrets.
+/// Local state on this machine: the directories of nodes and clusters, settings files and secret files.
 package moldau.cli.local;

@@ -34,7 +34,7 @@ final class Counterparts {
 
     private Counterparts() {}
 
-    /// @return our package; null if there is none
+    /// Returns Moldau's equivalent of an Apache Kafka package, or null if there is none.
     static String ofPackage(String name) {
         String ours = of(name + ".");
         if (ours == null) return null;
@@ -43,8 +43,7 @@ final class Counterparts {
         return exists ? ours.substring(0, ours.length() - 1) : null;
     }
 
-    /// @param name of a class of Apache Kafka, without what is nested in it
-    /// @return our class; null if there is none
+    /// Returns Moldau's equivalent of a top-level Apache Kafka class, or null if there is none.
     static String ofClass(String name) {
         String ours = of(name);
         return CLASSES.contains(ours) ? ours : null;

@@ -3,10 +3,10 @@ package moldau.cli.migrate;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Libraries of others that are compiled against Apache Kafka's interfaces. Their serdes, interceptors and templates
-/// do not fit a program whose imports are ours.
+/// Detects third-party libraries that are compiled against Apache Kafka's interfaces. Their serdes, interceptors and
+/// templates do not work in a program that imports Moldau's classes instead.
 final class KafkaLibraries {
-    /// Makers all of whose classes are for Kafka, and frameworks of which a package `kafka` is.
+    /// Matches imports from Kafka-specific vendors, and from the `kafka` packages of general frameworks.
     private static final Pattern IMPORT = Pattern.compile(
             "(?m)^\\s*import\\s+(?:static\\s+)?((?:io\\.confluent|io\\.apicurio\\.registry\\.serde|io\\.strimzi"
             + "|(?:org\\.springframework|io\\.micrometer|io\\.opentelemetry|io\\.smallrye|io\\.quarkus|io\\.micronaut"
@@ -15,7 +15,7 @@ final class KafkaLibraries {
 
     private KafkaLibraries() {}
 
-    /// What a source imports of them.
+    /// Returns the imports of third-party Kafka libraries in a source file.
     static List<Rewritten.Left> in(String source) {
         String code = SourceText.codeOf(source);
         return IMPORT.matcher(code).results().map(found -> new Rewritten.Left(

@@ -19,7 +19,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau migrate imports DIR [--dry-run]`: has sources use our client and streams instead of Apache Kafka's.
+/// `moldau migrate imports DIR [--dry-run]`: rewrites source files to use Moldau's client and Streams libraries instead
+/// of Apache Kafka's.
 public final class MigrateCommand {
     private static final List<String> ENDINGS = List.of(".java", ".kt", ".kts", ".scala", ".sc");
     private static final List<String> BUILDS = List.of(
@@ -39,7 +40,7 @@ public final class MigrateCommand {
         this.isDryRun = isDryRun;
     }
 
-    /// A source for Kafka's libraries as one for ours.
+    /// Returns the source code with Apache Kafka's class names replaced by Moldau's.
     public static String migrated(String source) {
         return Rewritten.of(source).text();
     }
@@ -81,7 +82,7 @@ public final class MigrateCommand {
         return String.valueOf(path.getFileName());
     }
 
-    /// What a build makes is made anew.
+    /// Whether this is a build's output directory, which is skipped because the next build regenerates it.
     private static boolean isBuilt(Path dir) {
         return BUILT.contains(name(dir)) && BUILDS.stream().anyMatch(each -> Files.exists(dir.resolveSibling(each)));
     }
@@ -112,8 +113,8 @@ public final class MigrateCommand {
         terminal.out().println(Printable.escape(file.toString()) + "  " + count(rewritten.names(), "name"));
     }
 
-    /// What is changed is ASCII. So any charset that has that at its place can be taken for Latin 1, in which each
-    /// byte is a character and comes back as it was.
+    /// Chooses the charset for rewriting a file. Only ASCII text is changed, so any ASCII-compatible encoding can be
+    /// read as Latin-1, which preserves every byte.
     private static Charset charset(byte[] bytes) {
         boolean isMarked = bytes.length > 1;
         if (isMarked && bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF) return StandardCharsets.UTF_16BE;

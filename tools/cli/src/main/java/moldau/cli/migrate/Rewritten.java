@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// A source with the names of our classes in place of Apache Kafka's: in its imports, and wherever its code
-/// spells a name out. Everything else stays, comments and texts included.
+/// Source code in which Moldau's class names replace Apache Kafka's, in imports and fully qualified names. Comments and
+/// string literals are unchanged.
 ///
-/// @param text as it is now
-/// @param names how many were changed
-/// @param left names without a counterpart, which stayed
+/// @param text the rewritten source
+/// @param names how many names were changed
+/// @param left the names that were kept because they have no counterpart
 record Rewritten(String text, int names, List<Left> left) {
-    /// A name that stayed.
+    /// A class or package name that was not rewritten.
     ///
-    /// @param line from 1
+    /// @param line its line number, counted from 1
     record Left(int line, String name) {}
 
     private static final Pattern NAME = Pattern.compile(
@@ -29,7 +29,7 @@ record Rewritten(String text, int names, List<Left> left) {
         return new Rewriting(source).run();
     }
 
-    /// One run over one source.
+    /// The state of rewriting one source file.
     private static final class Rewriting {
         private final String source;
         private final String code;
@@ -67,7 +67,7 @@ record Rewritten(String text, int names, List<Left> left) {
             }
         }
 
-        /// Where the first word with a capital ends; 0 if the name is a package.
+        /// Returns the end index of the first capitalized segment, which is the top-level class; 0 for a package name.
         private static int classEnd(String name) {
             int from = 0;
             while (from < name.length()) {
@@ -86,7 +86,8 @@ record Rewritten(String text, int names, List<Left> left) {
             else put(start, start + end, ours, 1);
         }
 
-        /// `a.b.{One, Two => Other}` of Scala. One of another package gets an import of its own in the same line.
+        /// Rewrites a Scala import such as `a.b.{One, Two => Other}`. A class that ends up in a different package gets
+        /// its own import clause on the same line.
         private void group(int start, String name, int inside, int end) {
             String ours = Counterparts.ofPackage(name);
             if (ours == null) {
@@ -122,7 +123,8 @@ record Rewritten(String text, int names, List<Left> left) {
             return from + "." + (selector.equals(simple) ? simple : "{" + selector + "}");
         }
 
-        /// All of a package. The one class of ours that lies elsewhere is imported beside it.
+        /// Rewrites a wildcard import. `TopicPartition` is in a different package in Moldau, so it gets an extra
+        /// import.
         private void all(int start, String name, int end) {
             String ours = Counterparts.ofPackage(name);
             if (ours == null) {

@@ -1,7 +1,7 @@
 package moldau.cli.migrate;
 
-/// A source of Java, Kotlin or Scala, with what is no code blanked out: comments, texts and characters. All
-/// stays where it is, so that an index into one is an index into the other.
+/// Replaces the comments, strings and character literals of Java, Kotlin or Scala source with spaces. Positions are
+/// preserved, so an index into the result is also valid in the original.
 final class SourceText {
     private SourceText() {}
 
@@ -20,7 +20,7 @@ final class SourceText {
         return new String(code);
     }
 
-    /// @return `at` if code goes on there
+    /// Returns the end of the comment or literal that starts at `at`, or `at` if none starts there.
     private static int endOfOther(String source, int at) {
         return switch (source.charAt(at)) {
             case '/' -> source.startsWith("//", at) ? until(source, "\n", at, false)
@@ -38,7 +38,8 @@ final class SourceText {
         return found < 0 ? source.length() : found + end.length();
     }
 
-    /// A text ends with its line, whatever it lacks: one slip must not hide the rest of a file.
+    /// Returns the end of a quoted literal. An unterminated literal ends with its line, so that one missing quote does
+    /// not hide the rest of the file.
     private static int closing(String source, char quote, int at) {
         for (int i = at + 1; i < source.length(); i++) {
             char each = source.charAt(i);

@@ -1,2 +1,2 @@
-/// Programs written for Apache Kafka's libraries, made programs for ours.
+/// `moldau migrate`, which rewrites programs for Apache Kafka's libraries to use Moldau's.
 package moldau.cli.migrate;

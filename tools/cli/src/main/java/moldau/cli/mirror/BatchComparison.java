@@ -21,8 +21,8 @@ final class BatchComparison {
     private static final int ONLY_HERE_MAX = 500_000;
 
     private final boolean isCompacted;
-    /// The offsets of values that the source has compacted away and that no later record here replaces, by the digests
-    /// of their keys. Beyond the limit, further keys are not checked.
+    /// The offsets of target records that the source has compacted away and that no later target record replaces, by
+    /// key digest. At most [#ONLY_HERE_MAX] keys are tracked.
     private final Map<UUID, Long> onlyHere = new HashMap<>();
     private long equal;
     private long oneSided;
@@ -56,8 +56,8 @@ final class BatchComparison {
         return oneSided;
     }
 
-    /// Returns the offset of a record that is the last of its key here, although the source has compacted it away. The
-    /// tombstone of that key was never copied. Returns -1 if there is none.
+    /// Returns the offset of a record that is its key's latest on the target, although the source has compacted it
+    /// away. That means the key's tombstone was never copied. Returns -1 if there is no such record.
     long undeleted() {
         return onlyHere.values().stream().min(Long::compare).orElse(-1L);
     }
@@ -81,7 +81,8 @@ final class BatchComparison {
         }
     }
 
-    /// The source may have removed a record of a transaction because it was aborted, so such a record proves nothing.
+    /// Tracks the keys whose latest value exists only on the target. Transactional records are not flagged, because the
+    /// source may have removed them as aborted.
     private void followKeys(Batch ours, LongPredicate isAtSource) {
         if (ours.isControl()) return;
         try (var records = new Records()) {

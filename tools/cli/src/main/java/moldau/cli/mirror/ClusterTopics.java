@@ -12,7 +12,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.TopicMirror;
 
-/// The topics of this cluster and their own settings, as a command has read them once.
+/// A snapshot of the target cluster's topics and their configs.
 final class ClusterTopics implements LocalTopics {
     private static final byte SET_ON_TOPIC = 1;
     private static final int AT_ONCE = 500;

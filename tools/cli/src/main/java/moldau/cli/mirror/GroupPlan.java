@@ -30,7 +30,8 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         }
     }
 
-    /// A source leaves groups out of its list without an error.
+    /// Reports if the source's group list may be incomplete. It silently omits groups that the user may not describe or
+    /// that have no coordinator.
     private void checkListIsWhole() {
         if (!mayListAll(source)) {
             found.notes.leftOut("the groups that the source does not list, if there are any: the mirror's user lacks"
@@ -64,7 +65,7 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         return offsets;
     }
 
-    /// @param listed the group of the same name here; null if none is listed
+    /// @param listed the target cluster's group of the same name; null if none is listed
     private void compare(ListGroupsResponse.Group group, ListGroupsResponse.Group listed, Set<String> topics) {
         SortedMap<TopicPartition, Long> theirs = offsets(source, group, topics);
         if (theirs.isEmpty()) return;
@@ -92,14 +93,14 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         });
     }
 
-    /// @param row null if the group has not begun the partition
+    /// @param row null if the share group has no state for the partition
     private static ShareProgress progress(DescribeShareGroupOffsetsResponse.Partition row) {
         if (row == null) return ShareProgress.NONE;
         return row.state() == null ? ShareProgress.startingAt(row.startOffset())
                 : ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE);
     }
 
-    /// @param here -1 if the group has no offset here
+    /// @param here the group's offset on the target cluster; -1 if it has none
     private void compare(String group, TopicPartition partition, long there, long here, boolean hasMembers) {
         if (here == there || here > there && mirror.phase().isOver()) return;
         String lack = "group " + group + " is at offset " + there + " of " + partition + " at the source, and "

@@ -14,13 +14,14 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 
-/// Takes a group of this cluster back to where its partitions are truncated. The source's records get the offsets
-/// after that, so a group that stayed ahead would skip them.
+/// Rewinds a target group's offsets to the truncation points of its partitions. Records from the source will reuse the
+/// truncated offsets, so a group that stayed ahead would skip them.
 ///
-/// A share group may have finished records far beyond its start offset, and the protocol does not tell which. So it is
-/// always set back, if only to its own start offset, which makes it forget them.
+/// A share group may have acknowledged records far beyond its start offset, and the protocol does not say which. So it
+/// is always reset, if only to its current start offset, which clears that state.
 record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Long> offsets) {
-    /// Finds the groups that are ahead, and changes nothing. It fails unless all of them can be found and moved.
+    /// Finds the groups to rewind, and changes nothing. Fails if the group list may be incomplete, or an affected group
+    /// has active members.
     ///
     /// @param cuts the first offset that is removed from each partition
     static List<GroupRewind> plan(Admin admin, Map<TopicPartition, Long> cuts) {

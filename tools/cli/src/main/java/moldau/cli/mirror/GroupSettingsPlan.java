@@ -15,7 +15,7 @@ import moldau.wire.mirror.MirrorDefinition;
 
 /// The part of a [MirrorPlan] that compares the settings of groups.
 record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, PlanFindings found) {
-    /// @param topics those of the mirror
+    /// @param topics the topics that the mirror copies
     void compare(Set<String> topics) {
         ListConfigResourcesResponse listed = configured();
         if (listed.errorCode() == Errors.NONE && listed.configResources().isEmpty()) return;
@@ -48,7 +48,7 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
     private void compare(GroupSettingChanges rules, String group, Map<String, String> theirs, boolean isInUse) {
         Map<String, String> ours = GroupSettingChanges.own(target.configs(Admin.GROUP, group, null));
         Map<String, String> changes = GroupSettingChanges.differences(theirs, ours, Set.of());
-        // After a promotion, another value is this cluster's own business.
+        // After a promotion, the target owns its settings, so only missing ones count as differences.
         if (mirror.phase().isOver()) changes.keySet().removeAll(ours.keySet());
         if (changes.isEmpty() || !rules.mayChange(group, isInUse)) return;
         changes.forEach((key, value) -> {

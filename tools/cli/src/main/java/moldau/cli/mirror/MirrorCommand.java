@@ -13,7 +13,7 @@ import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 
-/// `moldau mirror`: finds the verb, and has those that only change the mirror's settings.
+/// `moldau mirror`: dispatches the subcommands, and implements `pause` and `delete`.
 public final class MirrorCommand {
     static final String FAILED = "M-2090 MIRROR_FAILED";
     static final String DRY_RUN = "--dry-run";
@@ -48,7 +48,7 @@ public final class MirrorCommand {
                         .hint("list the mirrors", "moldau mirror status"));
     }
 
-    /// As [#status], of a mirror that has not been promoted.
+    /// Like [#status], but also fails if the mirror has ended.
     static MirrorStatus active(Admin admin, String name) {
         MirrorStatus status = status(admin, name);
         if (!status.definition().phase().isOver()) return status;
@@ -115,7 +115,7 @@ public final class MirrorCommand {
         });
     }
 
-    /// A running mirror would create the topics again.
+    /// Pauses the mirror and deletes its topics. A running mirror would create them again.
     private static void deleteTopics(Terminal terminal, Admin admin, MirrorDefinition mirror) {
         if (mirror.phase().copies()) MirrorStatus.move(admin, mirror, MirrorPhase.PAUSED);
         for (String each : MirrorSwitch.awaitPause(admin, mirror.name()).topics()) {

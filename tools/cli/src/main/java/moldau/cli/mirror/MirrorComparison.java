@@ -26,7 +26,7 @@ final class MirrorComparison {
     private final Admin source;
     private final Admin target;
     private final RecordComparison records;
-    /// Null unless the command was given one.
+    /// The URL of the source's schema registry from `--schemas-from`, or null.
     private final String registry;
     /// The topics that other mirrors have promoted, as far as that is known. See [ClusterTopics#promotions].
     private Map<String, String> promotedBefore = Map.of();
@@ -61,7 +61,7 @@ final class MirrorComparison {
                 source, target, mirror, local, registry == null ? status.registry() : registry);
         rest.expectAllTopics();
         if (!mirror.phase().isOver()) rest.addOfBrokers(status.notes());
-        // Being behind is no difference, but a partition that the mirror's user may not read never catches up.
+        // Lag does not count as a difference, but a partition that the mirror's user may not read will never catch up.
         for (MirrorProgress each : status.partitions()) {
             if (each.reason().contains("AUTHORIZATION_FAILED")) rest.notes.problem(each.name() + ": " + each.reason());
         }

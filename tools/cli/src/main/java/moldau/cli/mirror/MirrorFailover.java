@@ -42,7 +42,7 @@ final class MirrorFailover {
                 String plan = "This ends mirror " + name + " and makes its " + status.topics().size() + " topics"
                         + " writable. Records that were not copied stay missing, and open transactions are aborted.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-                // The pause fixes what the list below is about.
+                // Pause first, so that the offsets in the report below no longer change.
                 MirrorStatus.move(admin, MirrorCommand.active(admin, name).definition(), MirrorPhase.PAUSED);
                 status = MirrorSwitch.awaitPause(admin, name);
                 printRisks(terminal, admin, status);
@@ -68,7 +68,7 @@ final class MirrorFailover {
             if (each.stableEnd() < each.end()) printOpen(terminal, admin, each);
         }
         for (MirrorProgress each : status.stopped()) say(terminal, "stopped: " + each.name() + ": " + each.reason());
-        // A topic that the mirror has failed to create is in no other list.
+        // Print the mirror's problems too, because a topic that it failed to create has no row in the partition table.
         for (MirrorReport.Note each : status.notes()) {
             if (each.kind() == MirrorReport.Kind.PROBLEM) say(terminal, each.kind() + ": " + each.text());
         }

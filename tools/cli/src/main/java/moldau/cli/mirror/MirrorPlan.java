@@ -27,9 +27,11 @@ import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
-/// Compares all but the records of two clusters, by the rules that the brokers follow. It changes nothing.
+/// Compares everything except the records of two clusters, by the same rules as the mirroring brokers. It changes
+/// nothing.
 ///
-/// Before a mirror exists, the result is what it would do. After its promotion, it is what was left behind.
+/// Before a mirror exists, the result lists what the mirror would do. After its promotion, it lists what was not
+/// copied.
 final class MirrorPlan {
     /// The order of a dry run's lines, which scripts may rely on.
     private static final List<StateKind> LISTED_FIRST =
@@ -45,7 +47,7 @@ final class MirrorPlan {
     private final UncopiedState uncopiedHere;
     /// The topics that the mirror copies or is about to copy.
     private final Set<String> copied = new TreeSet<>();
-    /// The settings of one broker here, read when they are first needed.
+    /// The configs of one target broker, loaded lazily.
     private Map<String, String> broker;
     private int brokerCount;
 
@@ -63,7 +65,7 @@ final class MirrorPlan {
     /// @param registry the URL of the source's schema registry; null if none is known
     static PlanFindings of(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, String registry) {
         var plan = new MirrorPlan(source, target, mirror, local);
-        // What belongs to the mirror follows from its topics.
+        // Topics come first, because they determine which groups, ACLs and schemas belong to the mirror.
         plan.found.attempt("the topics", plan::topics);
         var kinds = new LinkedHashSet<>(LISTED_FIRST);
         kinds.addAll(List.of(StateKind.values()));
@@ -137,7 +139,7 @@ final class MirrorPlan {
         findHidden(offers.stream().map(TopicChoice.Offer::name).toList());
     }
 
-    /// The settings of a promoted topic are this cluster's own business.
+    /// Checks only that a topic of an ended mirror was copied. Its configs may differ after the promotion.
     private void ended(TopicChoice.Offer topic) {
         if (local.mirrorOf(topic.name()) != null) copied.add(topic.name());
         else found.missingTopic(topic.name());

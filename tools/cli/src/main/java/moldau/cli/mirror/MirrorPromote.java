@@ -25,7 +25,8 @@ import moldau.wire.mirror.TopicMirror;
 /// 2. The brokers wait until both clusters have the same topics, ends, group offsets, ACLs and schemas.
 /// 3. It completes the [MirrorComparison] that `verify` makes, and succeeds only if that agrees.
 ///
-/// Only the brokers have the mirror's credentials. What this command may not read, it names and leaves to step 2.
+/// Only the brokers have the mirror's credentials. The command reports anything that it may not read, and relies on
+/// step 2 for it.
 final class MirrorPromote {
     static final String ACCEPT_LEFT_OUT = "--accept-left-out";
 
@@ -74,7 +75,7 @@ final class MirrorPromote {
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(status, comparison);
             if (!status.definition().phase().isOver() && comparison != null) {
                 MirrorComparison.Outcome outcome = comparison.beforePromotion(status);
-                // The comparison may have taken hours.
+                // Read the status again, because the comparison may have taken hours.
                 status = MirrorCommand.status(admin, name);
                 if (!status.definition().phase().isOver()) refuseDifferences(status.definition(), outcome);
             }
@@ -92,7 +93,8 @@ final class MirrorPromote {
         return MirrorSwitch.await(terminal, admin, status, timeoutMs);
     }
 
-    /// The fence comes first, so that the brokers copy every record that the source has acknowledged.
+    /// Blocks the source's producers and then promotes, so that the brokers copy every record that the source has
+    /// acknowledged.
     private MirrorStatus promoteBehind(SourceFence fence, MirrorComparison comparison, MirrorStatus status) {
         try {
             fence.raise(comparison.topics(status));
@@ -147,7 +149,7 @@ final class MirrorPromote {
         List<RecordComparison.Result> different = outcome.with(Verdict.OTHER_RECORDS);
         if (different.isEmpty()) return;
         for (var each : different) say(terminal, each.name() + ": " + each.text());
-        // The brokers would otherwise finish what an interrupted command has begun.
+        // Cancel a promotion that an interrupted command has started, or the brokers would complete it.
         if (mirror.phase() == MirrorPhase.PROMOTING) MirrorStatus.move(admin, mirror, MirrorPhase.RUNNING);
         throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the records differ, so nothing was promoted")
                 .hint("to copy a topic again", "moldau topic delete TOPIC")
@@ -161,7 +163,7 @@ final class MirrorPromote {
                     set(MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
                     set(MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
         } catch (Refused moved) {
-            // The brokers may just have finished what an interrupted command has begun.
+            // The brokers may just have completed a promotion that an interrupted command started.
             boolean wasBegun = mirror.phase() == MirrorPhase.PROMOTING;
             if (wasBegun && MirrorCommand.status(admin, name).definition().phase().isOver()) return;
             throw moved;
@@ -176,7 +178,8 @@ final class MirrorPromote {
                 MirrorDefinition.key(name, field), value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value);
     }
 
-    /// What this command cannot read is left to the brokers, which compare nothing in a failover.
+    /// Fails unless the brokers verified equal log end offsets when the mirror ended, which they do not in a failover.
+    /// This command relies on that check for records that it cannot read itself.
     private void requireLevelEnd(MirrorDefinition mirror) {
         if (!mirror.hasEndedLevel()) {
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "mirror '" + name + "' has ended without a comparison"
@@ -194,7 +197,7 @@ final class MirrorPromote {
                     .hint("first", "stop whatever still uses the source")
                     .hint("to begin again", "delete the mirror and its topics here, as after a rehearsal");
         }
-        // Promoting takes no permission to read records, unless the operator has given a user for the comparison.
+        // Promotion needs no Read permission, so denied reads count as a failure only if --source-config was given.
         boolean isUnread = !outcome.with(Verdict.NOT_COMPARED).isEmpty()
                 || given.has(SOURCE_CONFIG) && !outcome.with(Verdict.DENIED).isEmpty();
         if (isUnread && !given.has(ACCEPT_LEFT_OUT)) {

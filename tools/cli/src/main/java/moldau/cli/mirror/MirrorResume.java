@@ -54,7 +54,7 @@ final class MirrorResume {
                 accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
                         each.partition() + ":" + each.remedy());
             }
-            // The groups come first, because nothing tells after a truncation where it was.
+            // Rewind the groups first, because the truncation offsets can no longer be determined after the truncation.
             for (GroupRewind each : rewinds) {
                 each.commit(admin);
                 each.changes().forEach(change -> say(terminal, change));

@@ -119,7 +119,7 @@ final class MirrorSetup {
         }
         if (given.has("--schemas-from")) {
             String url = given.get("--schemas-from", "");
-            // A password that only the brokers have cannot be tried here.
+            // With a credentials file, only the brokers have the registry's password, so the connection is not tested.
             if (!given.has(FILE)) new RegistryClient(new RemoteRegistry(url)).level("");
             fields.put(MirrorDefinition.REGISTRY, url);
         }
@@ -150,7 +150,7 @@ final class MirrorSetup {
         }
     }
 
-    /// Tries what can be tried before the mirror is stored.
+    /// Before the mirror is stored, checks the brokers' credentials directory and, if possible, the source connection.
     private static void check(Arguments given, Admin target, MirrorDefinition mirror) {
         if (given.has(FILE)) requireDirectory(target);
         if (!given.has(FILE) || given.has(CONFIG)) connect(given, target, mirror).close();

@@ -19,14 +19,14 @@ import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorReport;
 
-/// Watches the brokers follow a change of a mirror's phase.
+/// Waits for the brokers to carry out a change of a mirror's phase, such as a pause or a promotion.
 final class MirrorSwitch {
     static final long TIMEOUT_MS = 600_000;
     static final String SOURCE_IS_WRITABLE =
             "Nothing stops the source from accepting writes. Keep its applications stopped.";
 
-    private static final long LOOK_MS = 300;
-    private static final long TELL_MS = 5_000;
+    private static final long POLL_MS = 300;
+    private static final long REPORT_MS = 5_000;
     private static final long PAUSE_MS_MAX = 5_000;
     private static final int OBSTACLES_MAX = 5;
 
@@ -40,7 +40,7 @@ final class MirrorSwitch {
             boolean isStill = !status.definition().phase().copies() && status.partitions().stream().noneMatch(each ->
                     each.state() == MirrorProgress.State.COPYING || each.state() == MirrorProgress.State.WAITING);
             if (isStill || admin.links().nowMs() >= deadlineMs) return status;
-            admin.links().sleep(LOOK_MS);
+            admin.links().sleep(POLL_MS);
         }
     }
 
@@ -48,17 +48,18 @@ final class MirrorSwitch {
     static MirrorStatus await(Terminal terminal, Admin admin, MirrorStatus before, long timeoutMs) {
         String name = before.definition().name();
         long beganMs = admin.links().nowMs();
-        long toldMs = beganMs;
+        long reportedMs = beganMs;
         MirrorStatus last = before;
         MirrorStatus now = before;
         var topics = new TreeSet<>(before.topics());
-        for (; now.definition().phase() != MirrorPhase.PROMOTED; admin.links().sleep(LOOK_MS)) {
-            now = look(admin, now);
+        for (; now.definition().phase() != MirrorPhase.PROMOTED; admin.links().sleep(POLL_MS)) {
+            now = pollStatus(admin, now);
             topics.addAll(now.topics());
             MirrorDefinition mirror = now.definition();
-            // A broker that has taken over since the mirror stopped copying knows nothing of the source.
+            // Keep the last report of missing items. A broker that takes over after copying has stopped cannot report
+            // them.
             if (now.notes().stream().anyMatch(each -> each.kind().isMissing())) last = now;
-            // A broker that is behind may still show the mirror as it was before this command.
+            // Compare versions, because a broker with stale metadata may still show the phase from before this command.
             if (mirror.version() > before.definition().version() && mirror.phase() != MirrorPhase.PROMOTING
                     && !mirror.phase().isOver()) {
                 throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the promotion was cancelled");
@@ -66,8 +67,8 @@ final class MirrorSwitch {
             if (admin.links().nowMs() - beganMs >= timeoutMs && mirror.phase() != MirrorPhase.PROMOTED) {
                 giveUp(admin, now);
             }
-            if (admin.links().nowMs() - toldMs < TELL_MS || obstacles(now).isEmpty()) continue;
-            toldMs = admin.links().nowMs();
+            if (admin.links().nowMs() - reportedMs < REPORT_MS || obstacles(now).isEmpty()) continue;
+            reportedMs = admin.links().nowMs();
             say(terminal, "waiting: " + obstacles(now));
         }
         printMissing(terminal, last);
@@ -82,8 +83,8 @@ final class MirrorSwitch {
         }
     }
 
-    /// A broker that restarts meanwhile must not end the command.
-    private static MirrorStatus look(Admin admin, MirrorStatus last) {
+    /// Polls the mirror's status. Keeps the last status if a broker is unreachable, so that a restart is tolerated.
+    private static MirrorStatus pollStatus(Admin admin, MirrorStatus last) {
         try {
             return MirrorCommand.status(admin, last.definition().name());
         } catch (Unreachable _) {
@@ -91,7 +92,8 @@ final class MirrorSwitch {
         }
     }
 
-    /// Returns if the mirror has just moved on, so that the next look can tell where to.
+    /// Fails with a timeout, and cancels the promotion if that is still possible. Returns normally if the phase has
+    /// changed concurrently, so that the caller polls again.
     private static void giveUp(Admin admin, MirrorStatus status) {
         String message = "the topics are not writable yet, and the brokers keep trying: ";
         if (!status.definition().phase().isOver()) {
@@ -108,7 +110,7 @@ final class MirrorSwitch {
     }
 
     private static String obstacles(MirrorStatus status) {
-        // What is left out needs the operator, so it comes first.
+        // Items that the mirror does not copy are listed first, because they need the operator's action.
         return status.notes().stream().filter(each -> each.kind() != MirrorReport.Kind.NOT_COPIED)
                 .filter(each -> !each.kind().isMissing() || !status.definition().acceptsLeftOut())
                 .sorted(Comparator.comparing(each -> !each.kind().isMissing())).limit(OBSTACLES_MAX)

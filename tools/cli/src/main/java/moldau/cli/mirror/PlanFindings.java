@@ -27,26 +27,26 @@ final class PlanFindings {
         this.mirror = mirror;
     }
 
-    /// Adds a change. It does not matter once the mirror has ended.
+    /// Adds a pending change, unless the mirror has ended.
     ///
-    /// @param action begins with a verb
+    /// @param action describes the change, beginning with a verb
     void change(String action) {
         if (!mirror.phase().isOver()) changes.add(action);
     }
 
-    /// Adds a change without which something is left out once the mirror has ended.
+    /// Adds a pending change. If the mirror has ended, it will never happen, so `lack` is reported as left out instead.
     void change(String action, String lack) {
         change(action);
         if (mirror.phase().isOver()) notes.leftOut(lack);
     }
 
-    /// Adds a change that brings a topic, whose records cannot be compared until then.
+    /// Adds a pending change that starts mirroring a topic. The topic's records cannot be compared until then.
     void newTopic(String topic, String action) {
         change(action);
         newTopics.add(topic);
     }
 
-    /// Counts the topics that are still to come as left out, for a comparison that vouches for every topic.
+    /// Reports the topics that are not mirrored yet as left out, for comparisons that must cover every topic.
     void expectAllTopics() {
         newTopics.forEach(this::missingTopic);
     }
@@ -68,7 +68,8 @@ final class PlanFindings {
         }
     }
 
-    /// The brokers see the source with the mirror's own user, who may have other permissions than this command's.
+    /// Adds the problems that the brokers report. They access the source as the mirror's user, whose permissions may
+    /// differ from this command's.
     void addOfBrokers(List<MirrorReport.Note> reported) {
         reported.stream().filter(PlanFindings::holdsUp).forEach(ofBrokers::add);
     }
@@ -85,7 +86,7 @@ final class PlanFindings {
         return !ofBrokers.isEmpty() || notes.of(mirror.name()).stream().anyMatch(PlanFindings::holdsUp);
     }
 
-    /// Whether something fails that a promotion waits for, whatever the operator accepts.
+    /// Whether there is a problem that blocks a promotion even with `--accept-left-out`.
     boolean hasProblem() {
         return Stream.concat(ofBrokers.stream(), notes.of(mirror.name()).stream())
                 .anyMatch(each -> each.kind() == MirrorReport.Kind.PROBLEM);

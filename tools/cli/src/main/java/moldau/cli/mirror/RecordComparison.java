@@ -20,7 +20,7 @@ import moldau.wire.message.OffsetForLeaderEpochResponse;
 import moldau.wire.message.Response;
 import moldau.wire.mirror.TopicMirror;
 
-/// Reads both clusters, and compares what they have at each offset. What it has found equal, it does not read again.
+/// Compares the records of both clusters offset by offset. Ranges that were found equal are not read again.
 final class RecordComparison {
     private static final int ATTEMPTS = 5;
 
@@ -29,7 +29,7 @@ final class RecordComparison {
     private final boolean readsRecords;
     private final Map<Copy, Long> equalUpTo = new HashMap<>();
 
-    /// A topic may be deleted here and copied again between two comparisons.
+    /// Identifies a target partition by topic id, because a topic may be deleted and copied again between comparisons.
     private record Copy(String topicId, int partition) {}
 
     enum Verdict {
@@ -67,7 +67,7 @@ final class RecordComparison {
                 }
                 for (int i = 0; i < theirs.partitions().size(); i++) {
                     var each = new TopicPartition(topic, i);
-                    if (!skipped.contains(each.toString())) results.add(patiently(local, each));
+                    if (!skipped.contains(each.toString())) results.add(compareWithRetries(local, each));
                 }
             } catch (Refused | Unreachable e) {
                 results.add(notCompared(topic, e));
@@ -82,7 +82,7 @@ final class RecordComparison {
                 "not compared: " + why.getMessage());
     }
 
-    private Result patiently(ClusterTopics local, TopicPartition partition) {
+    private Result compareWithRetries(ClusterTopics local, TopicPartition partition) {
         if (partition.partition() >= local.outline(partition.topic()).partitions()) {
             return new Result(partition.toString(), "-", 0, Verdict.OTHER_ENDS, "only the source has the partition");
         }
@@ -123,7 +123,7 @@ final class RecordComparison {
             verdict = Verdict.OTHER_ENDS;
             text = "offsets " + ourEnd + " to " + (theirEnd - 1) + " of the source were not copied";
         } else if (compared.undeleted() >= 0 && offset(source, partition, Admin.LATEST) == ourEnd) {
-            // If the source has more, the record that replaces this one may be among those that are not copied yet.
+            // This is certain only without lag. Otherwise a newer record for the key may just not be copied yet.
             text = "the key at offset " + compared.undeleted() + " is deleted at the source, but not here";
         } else {
             verdict = Verdict.EQUAL;

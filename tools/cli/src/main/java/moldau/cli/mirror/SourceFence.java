@@ -30,7 +30,7 @@ final class SourceFence {
         this.targetId = target.describeCluster().clusterId();
     }
 
-    /// Throws unless the source would take the fence, and changes nothing.
+    /// Validates that the source supports and permits fencing these topics, and changes nothing.
     void check(Collection<String> topics) {
         for (Endpoint broker : source.links().brokers()) {
             if (values(broker, topics).size() == topics.size()) continue;
@@ -56,7 +56,7 @@ final class SourceFence {
         }
     }
 
-    /// Lets producers write again, after a promotion that has not happened.
+    /// Removes the fence after a failed or cancelled promotion, so that the source's producers can write again.
     void lift() {
         for (String each : fenced) source.alterConfigs(Admin.TOPIC, each, change(Admin.ConfigOp.DELETE, null));
     }
@@ -65,7 +65,7 @@ final class SourceFence {
         return List.of(new Admin.ConfigOp(TopicMirror.MOVED_TO, operation, value));
     }
 
-    /// A broker that does not know the setting returns no value for it.
+    /// Returns one broker's value of the fence setting for each topic. A broker that lacks the setting returns none.
     private List<String> values(Endpoint broker, Collection<String> topics) {
         var request = DescribeConfigsRequest.DEFAULT.withResources(topics.stream().map(each ->
                 new DescribeConfigsRequest.Resource(Admin.TOPIC, each, List.of(TopicMirror.MOVED_TO))).toList());

@@ -27,7 +27,7 @@ import moldau.client.Unreachable;
 final class SourceOptions {
     static final String PROTOCOL = "security.protocol";
 
-    /// The controller stores no longer value.
+    /// The longest config value that the controller can store.
     private static final int VALUE_CHARS_MAX = Short.MAX_VALUE;
 
     private SourceOptions() {}
@@ -42,7 +42,7 @@ final class SourceOptions {
                 .withHelp();
     }
 
-    /// Connects to this cluster, and does `work` there.
+    /// Connects to the mirror's target cluster, and runs `work` against it.
     static int atTarget(Terminal terminal, Arguments given, Session.Work work) {
         var settings = new HashMap<>(file(given, "--target-config"));
         settings.putAll(given.pairs("-X"));

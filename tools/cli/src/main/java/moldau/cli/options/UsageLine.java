@@ -2,13 +2,13 @@ package moldau.cli.options;
 
 import java.util.function.Predicate;
 
-/// What the usage of a command promises. It is read, not said a second time, so that a command takes no word that its
-/// help does not show.
+/// Derives the allowed number of positional arguments from a command's usage line, so that the parser and the help
+/// cannot disagree.
 final class UsageLine {
     private UsageLine() {}
 
-    /// How many words that belong to no option it shows: `topic trim NAME --before offset [-p partition]` one,
-    /// `stream topology NAME|FILE [FILE]` two, `consume TOPIC...` any number.
+    /// Returns the maximum number of positional arguments: one for `topic trim NAME --before offset [-p partition]`,
+    /// two for `stream topology NAME|FILE [FILE]`, and any number for `consume TOPIC...`.
     ///
     /// @param takesValue whether the word after an option is its value
     static int wordsMax(String usage, Predicate<String> takesValue) {

@@ -1,2 +1,2 @@
-/// The reading of a command line. Read [moldau.cli.options.Grammar] first.
+/// Command-line parsing. Read [moldau.cli.options.Grammar] first.
 package moldau.cli.options;

@@ -9,13 +9,13 @@ import java.util.function.UnaryOperator;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Finds out the cluster's id from the controllers that run. The chart cannot know it: an id that Helm draws would
-/// change with every `helm template`, and one that follows from the release's name is that of every reinstallation.
+/// Gets the cluster id from the running controllers. The Helm chart cannot supply it: a random id would change with
+/// every `helm template`, and an id derived from the release name would be reused by every reinstallation.
 ///
 /// @param others the hosts of the controllers, without this pod
 /// @param ask returns the cluster id of the node on a host, or null if none runs there
 record ClusterIds(List<String> others, UnaryOperator<String> ask) {
-    private List<String> told() {
+    private List<String> reportedIds() {
         return others.stream().map(ask).filter(Objects::nonNull).toList();
     }
 
@@ -24,7 +24,7 @@ record ClusterIds(List<String> others, UnaryOperator<String> ask) {
     /// @param ifNone the id for a cluster in which no controller has one yet; null to wait for one
     String await(String ifNone, PrintStream out) {
         for (int round = 0; ; round++) {
-            Set<String> ids = Set.copyOf(told());
+            Set<String> ids = Set.copyOf(reportedIds());
             if (ids.size() == 1) return ids.iterator().next();
             if (ids.isEmpty() && ifNone != null) return ifNone;
             Founding.pause(round, ids.isEmpty() ? "the cluster's id from " + String.join(", ", others)
@@ -32,14 +32,14 @@ record ClusterIds(List<String> others, UnaryOperator<String> ask) {
         }
     }
 
-    /// Refuses a volume if a majority of the controllers belongs to another cluster. Fewer may be the strangers
-    /// themselves. If too few answer, the node starts, and the quorum refuses its requests.
+    /// Rejects a volume if a majority of the controllers reports another cluster id. A minority may itself have the
+    /// wrong volumes. If too few respond, the node starts, and the quorum rejects its requests if the id is wrong.
     ///
-    /// @param controllers their number, with this pod if it is one
+    /// @param controllers the number of controllers, including this pod if it is one
     void expect(String ofVolume, int controllers) {
-        List<String> told = told();
-        for (String each : told) {
-            if (each.equals(ofVolume) || 2 * Collections.frequency(told, each) <= controllers) continue;
+        List<String> reportedIds = reportedIds();
+        for (String each : reportedIds) {
+            if (each.equals(ofVolume) || 2 * Collections.frequency(reportedIds, each) <= controllers) continue;
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "the volume belongs to another cluster, such as an"
                     + " earlier installation: its cluster id is " + ofVolume + ", but the controllers have " + each)
                     .hint("if its data is not needed", "delete the pod's PersistentVolumeClaim, and then the pod");

@@ -50,7 +50,7 @@ final class Founding {
         return true;
     }
 
-    /// Waits before the next round of questions, and says now and then what they are to find out.
+    /// Sleeps between two polls of the other pods, and occasionally prints what this pod is waiting for.
     static void pause(int round, String what, PrintStream out) {
         if (round % ROUNDS_PER_MESSAGE == 0) {
             out.println("the volume is empty; waiting to learn " + what);

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import moldau.cli.pod.Founding.Metadata;
 
-/// Asks the other pods at the port of their metrics, which needs no authentication and no quorum.
+/// Queries the other pods on their metrics port, which needs no authentication and no quorum.
 ///
-/// @param formerId the cluster id of nodes that are too old to tell theirs; null if it is not known
+/// @param formerId the cluster id to assume for older releases without `/cluster-id`; null if it is not known
 record OtherPods(int port, String formerId) {
     static final String LOG_END = "kafka_server_raftmetrics_log_end_offset ";
 

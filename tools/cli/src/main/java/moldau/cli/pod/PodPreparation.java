@@ -63,7 +63,7 @@ public final class PodPreparation {
         var ids = new ClusterIds(otherControllers(node), pods::clusterId);
         Path meta = Path.of(node.metadataLogDir(), MetaProperties.FILE.text());
         if (Files.notExists(meta)) {
-            try (var _ = new EmptyVolumeSign(metrics.getHost(), metrics.getPort())) {
+            try (var _ = new EmptyVolumeResponder(metrics.getHost(), metrics.getPort())) {
                 format(terminal, given, node, pods, ids);
             }
         } else if (SettingsFile.read(meta.toString()).get("cluster.id") instanceof String id) {

@@ -6,16 +6,16 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Quorum;
 import moldau.wire.Uuid;
 
-/// What it takes for a controller that runs to become a voter. One that comes back with an emptied disk has another
-/// directory, and its former self has to leave first.
+/// Adds a running controller to the quorum's voters. A controller that returns with a wiped disk has a new directory
+/// id, so its old voter entry is removed first.
 public final class VoterAdmission {
     private final Quorum quorum;
     private final NewVoter voter;
     private final VoterRoll roll;
-    /// With which a voter of the same id is known; null if there is none.
+    /// The directory id of the current voter with the same node id; null if there is none.
     private final Uuid known;
 
-    /// Asks the cluster how things stand.
+    /// Reads the current voters with a DescribeQuorum request.
     public VoterAdmission(Quorum quorum, NewVoter voter) {
         this.quorum = quorum;
         this.voter = voter;
@@ -25,7 +25,7 @@ public final class VoterAdmission {
                 .map(each -> each.replicaDirectoryId()).findFirst().orElse(null);
     }
 
-    /// Voters of `controller.quorum.voters` are known without a directory.
+    /// Whether the controller is already a voter. Static voters (`controller.quorum.voters`) have a zero directory id.
     public boolean isDone() {
         return known != null && (known.isZero() || known.equals(voter.directory()));
     }

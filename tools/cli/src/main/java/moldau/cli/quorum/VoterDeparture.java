@@ -16,7 +16,8 @@ import moldau.wire.message.DescribeQuorumResponse;
 /// A controller that is to stop being a voter, for `moldau quorum leave` and `moldau broker remove`.
 public final class VoterDeparture {
     private static final String AUTO_JOIN = QuorumSettings.CONTROLLER_QUORUM_AUTO_JOIN_ENABLE.key();
-    /// A controller looks at its place among the voters every `controller.quorum.request.timeout.ms`, two seconds.
+    /// How long to watch for an automatic rejoin. A controller checks whether it is a voter every
+    /// `controller.quorum.request.timeout.ms`, two seconds by default.
     private static final long COMEBACK_MS_MAX = 3_000;
 
     private final ClusterClients cluster;
@@ -56,7 +57,7 @@ public final class VoterDeparture {
                 .hint("to move only its replicas", "moldau broker drain " + node);
     }
 
-    /// Says what will happen.
+    /// Checks that the voter can be removed, and describes the outcome for the user.
     ///
     /// @throws Failure if the quorum would lose its majority, or the controller would join again
     public String plan() {
@@ -74,13 +75,14 @@ public final class VoterDeparture {
                 + then.outlook();
     }
 
-    /// Call [#plan] first.
+    /// Removes the voter from the quorum. Call [#plan] first.
     public void carryOut() {
         cluster.admin().quorum().remove(node, voter.replicaDirectoryId());
         if (mayComeBack && comesBack(cluster, node)) throw joinsByItself(node, "rejoined immediately");
     }
 
-    /// Whether a node asks to be a voter whenever it is none; empty if it cannot be asked, as one that is no broker.
+    /// Returns the node's `controller.quorum.auto.join.enable`, or empty if it cannot be read, as on a controller-only
+    /// node.
     private static Optional<Boolean> autoJoin(ClusterClients cluster, int node) {
         try {
             return cluster.admin().configs(Admin.BROKER, Integer.toString(node), List.of(AUTO_JOIN)).stream()
@@ -98,7 +100,7 @@ public final class VoterDeparture {
                 var voters = cluster.admin().quorum().describe().partition().currentVoters();
                 if (voters.stream().anyMatch(each -> each.replicaId() == node)) return true;
             } catch (Refused electing) {
-                // Where the leader has left, the others are choosing the next.
+                // If the removed voter was the leader, an election is in progress, so retry.
                 continue;
             }
         }

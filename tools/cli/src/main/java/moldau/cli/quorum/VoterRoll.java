@@ -5,16 +5,17 @@ import java.util.stream.Stream;
 import moldau.client.Quorum;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 
-/// Who votes, and who of them is there, as the leader of the quorum knows it.
+/// The number of voters and which of them are down, as the quorum's leader sees it.
 ///
-/// @param silent ids of voters that the leader does not hear from
+/// @param silent the ids of the voters that have not fetched recently
 record VoterRoll(int voters, List<Integer> silent) {
-    /// Followers fetch twice a second; Kafka's controllers give each other up after this long.
+    /// A voter counts as down after this long without a fetch, which is KRaft's default fetch timeout. Healthy
+    /// followers fetch twice a second.
     private static final long SILENT_MS = 2_000;
 
     static VoterRoll of(Quorum.Status quorum) {
         var all = quorum.partition().currentVoters();
-        // The leader's own row has the time of its clock, by which the others' are.
+        // All fetch timestamps use the leader's clock, and the leader's own entry holds its current time.
         long nowMs = all.stream().mapToLong(ReplicaState::lastFetchTimestamp).max().orElse(-1);
         return new VoterRoll(all.size(), all.stream()
                 .filter(each -> each.replicaId() != quorum.partition().leaderId())
@@ -22,22 +23,22 @@ record VoterRoll(int voters, List<Integer> silent) {
                 .map(ReplicaState::replicaId).toList());
     }
 
-    /// As it would be without one of the voters.
+    /// Returns the quorum's state after removing this voter.
     VoterRoll without(int voter) {
         return new VoterRoll(voters - 1, silent.stream().filter(each -> each != voter).toList());
     }
 
-    /// As it would be if one of the voters stopped, but stayed a voter.
+    /// Returns the quorum's state if this voter stopped without being removed.
     VoterRoll withStopped(int voter) {
         return new VoterRoll(voters, Stream.concat(silent.stream(), Stream.of(voter)).distinct().toList());
     }
 
-    /// How many more may fail while a majority is left; below 0 if there is none.
+    /// Returns how many more voters can fail without losing the majority; negative if it is already lost.
     int spare() {
         return voters - silent.size() - (voters / 2 + 1);
     }
 
-    /// Such as `1 may fail`, or `0 may fail: node 3 is not heard from`.
+    /// Describes the fault tolerance, such as `1 may fail` or `0 may fail: node 3 is not responding`.
     String outlook() {
         String text = Math.max(0, spare()) + " may fail";
         return silent.isEmpty() ? text : text + ": " + silence();

@@ -10,9 +10,9 @@ import moldau.cli.options.Arguments;
 import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasResponse;
 
-/// Whom a quota is for, as one says it: `user alice client web`, `ip '*'`.
+/// A quota entity, written on the command line as `user alice client web` or `ip '*'`.
 ///
-/// @param names by Kafka's type of entity; null is the default, which the command line calls `*`
+/// @param names the entity names by Kafka's entity type. A null name is the default entity, written `*`.
 record QuotaHolder(Map<String, String> names) {
     private static final String USER = "user";
     private static final String CLIENT = "client-id";
@@ -50,7 +50,8 @@ record QuotaHolder(Map<String, String> names) {
                 .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList();
     }
 
-    /// Those whose quotas could hold for this one, the strongest first. Who does not log in is `ANONYMOUS`.
+    /// Returns the entities whose quotas can apply to this one, highest precedence first. If no user is named, it is
+    /// `ANONYMOUS`.
     List<QuotaHolder> precedence() {
         var none = new QuotaHolder(Map.of());
         if (isAddress()) return List.of(this, none.and(IP, null));

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.cli.terminal.Failure;
 
-/// The five quotas, as the command line calls them and as Kafka does.
+/// The five quota types, each with its command-line option and its Kafka config key.
 enum QuotaOption {
     PRODUCE("producer_byte_rate", "size",
             "bytes produced per second per broker, such as 500kB, 10MB or 8MiB (producer_byte_rate)"),
@@ -43,7 +43,9 @@ enum QuotaOption {
         return this == PRODUCE || this == CONSUME;
     }
 
-    /// @throws Failure if it is no such amount
+    /// Parses the value of this quota's option, such as `10MB`.
+    ///
+    /// @throws Failure if the text is not a valid positive amount
     double read(String text) {
         Matcher parts = (isBytes() ? SIZE : NUMBER).matcher(text);
         double value = !parts.matches() || text.endsWith("%") && this != TIME ? 0 : Double.parseDouble(parts.group(1));
@@ -57,7 +59,7 @@ enum QuotaOption {
                 .hint("for no limit", "moldau quota rm ... " + option());
     }
 
-    /// Exact, in the largest unit that keeps it so.
+    /// Formats a quota value without rounding. Byte rates use the largest unit that divides them evenly.
     String show(double value) {
         if (!isBytes()) return exact(value).toPlainString() + (this == TIME ? " %" : "/s");
         for (int step = STEPS.length(); step > 0; step--) {

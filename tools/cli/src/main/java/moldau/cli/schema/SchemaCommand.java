@@ -25,7 +25,7 @@ import moldau.registry.store.SubjectVersion;
 
 /// `moldau schema ls|get|add|check|delete|config`.
 public final class SchemaCommand {
-    /// For a level or a mode: that of the context, or of all.
+    /// The option value that removes a compatibility level or mode, so that the context's or the global one applies.
     private static final String INHERIT = "inherit";
 
     private SchemaCommand() {}
@@ -136,7 +136,7 @@ public final class SchemaCommand {
         });
     }
 
-    /// Anything is compatible with a subject whose name is misspelt.
+    /// Whether the subject has versions. Any schema is compatible with a missing subject, which could hide a typo.
     private static boolean isThere(RegistryClient registry, String subject) {
         try {
             return !registry.versions(subject, false).isEmpty();
@@ -168,10 +168,10 @@ public final class SchemaCommand {
         });
     }
 
-    /// Puts its number in the place of the latest version. Otherwise another version would be deleted if one is
-    /// registered before the confirmation, or if the request is sent again because its connection broke.
+    /// Resolves `latest` to a version number. Otherwise another version would be deleted if one is registered before
+    /// the confirmation, or if the request is retried after a disconnect.
     ///
-    /// @param version null for all
+    /// @param version null for all versions
     private static String pinned(RegistryClient registry, String subject, String version, boolean withDeleted) {
         boolean isLatest = RegistryClient.LATEST.equalsIgnoreCase(version) || "-1".equals(version);
         return isLatest ? Collections.max(registry.versions(subject, withDeleted)).toString() : version;
@@ -186,13 +186,14 @@ public final class SchemaCommand {
                 .flag("--force", "switch to IMPORT mode even if schemas exist"), words);
         if (given == null) return Exit.OK;
         given.require("--force", "--mode");
-        // An empty variable in a script must not change the subjects of everybody.
+        // An unset variable in a script must not change the global configuration by accident.
         if (given.words().contains("")) {
             throw given.grammar().misused("the subject name is empty; leave it out to mean all subjects");
         }
         String scope = given.word(SubjectNames.ALL);
         return ask(terminal, given, registry -> {
-            // What is read-only takes no level: it is opened before, and closed after.
+            // A read-only subject rejects compatibility changes, so a writable mode is set first and a read-only mode
+            // last.
             boolean closes = given.get("--mode", "").startsWith("readonly");
             if (given.has("--mode") && !closes) registry.setMode(scope, chosen(given, "--mode"), given.has("--force"));
             if (given.has("--compatibility")) registry.setLevel(scope, chosen(given, "--compatibility"));
@@ -209,7 +210,7 @@ public final class SchemaCommand {
         return choices + INHERIT;
     }
 
-    /// Null to inherit.
+    /// Returns the option's value in upper case, or null for `inherit`.
     private static String chosen(Arguments given, String option) {
         String word = given.get(option, "");
         return word.equals(INHERIT) ? null : word.toUpperCase(Locale.ROOT);

@@ -20,7 +20,7 @@ import moldau.registry.json.PlainJson;
 import moldau.registry.rule.Candidate;
 import moldau.registry.store.SchemaDefinition;
 
-/// A schema as a command is given it: a file as editors save them, and options for what the file does not say.
+/// Reads a schema from a file in any common encoding, with its type and references from the command's options.
 public final class SchemaSource {
     private static final int BYTES_MAX = 4 << 20;
 
@@ -33,9 +33,9 @@ public final class SchemaSource {
                         "a schema reference for a named type, $ref or import; can be repeated");
     }
 
-    /// @param file `-` for the input
+    /// @param file a path, or `-` for standard input
     static SchemaDefinition read(Terminal terminal, Arguments given, String file) {
-        // A checkout on Windows must not make another schema of it.
+        // Normalize the line endings, so that a checkout on Windows gives the same schema.
         String text = SavedText.of(bytes(terminal, file)).replaceAll("\r\n?", "\n");
         if (text.isBlank()) throw misfit(file + " is empty");
         SchemaType type = given.has("--type") ? SchemaType.named(given.get("--type", "")) : typeOf(file, text);

@@ -67,7 +67,7 @@ public final class AuditCommand {
         List<Path> dirs = dirs(given, terminal.environment());
         try (var reader = new AuditReader(dirs)) {
             for (AuditLine each = reader.next(); each != null; each = reader.next()) {
-                // A loss is recorded after it has happened, so --until does not rule it out.
+                // Lost audit entries are reported by a later entry, so reports after --until count too.
                 if (each.timeMs() >= sinceMs) lost += each.lost();
                 if (!wanted.test(each)) continue;
                 found++;
@@ -96,7 +96,8 @@ public final class AuditCommand {
         return Exit.OK;
     }
 
-    /// Rotation deletes old entries, and their absence must not read as "nobody did it".
+    /// Returns warnings for nodes whose audit log does not cover the whole period. Rotation deletes old entries, and
+    /// their absence must not suggest that nothing happened.
     private static List<String> lateBeginnings(AuditReader reader, long sinceMs, ZoneId zone) {
         var notes = new ArrayList<String>();
         reader.beginsMs().forEach((node, beginMs) -> {
@@ -177,7 +178,7 @@ public final class AuditCommand {
                 .hint("another node", "add -c server.properties, or --dir DIR");
     }
 
-    /// The name that a browser gives itself is too long for a column.
+    /// Formats the service and client of an entry. A browser's user agent is omitted, because it is too long.
     private static String through(AuditLine line) {
         String client = line.get("actor", "app_name");
         boolean isShown = !client.isEmpty() && List.of("kafka", "node").contains(line.service());

@@ -11,8 +11,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 
-/// The listeners that a joining node must have. Clients and followers reach a leader only through the listener with the
-/// name of their own, so they could not use the partitions of a node that lacks it.
+/// Checks that a joining node has the cluster's listeners. Clients and followers use the same listener name on every
+/// broker, so they could not reach the partitions of a node that lacks it.
 final class ClusterListeners {
     private static final String OPEN = BrokerSettings.LISTENERS.key();
     private static final String ADVERTISED = BrokerSettings.ADVERTISED_LISTENERS.key();
@@ -37,7 +37,7 @@ final class ClusterListeners {
                 .hint("and start it", "moldau server start -c FILE");
     }
 
-    /// Asks for the values in force, because listeners can be added at runtime.
+    /// Returns the names of a broker's advertised listeners from its effective config, which can change dynamically.
     private static Set<String> advertised(Admin admin, int broker) {
         var values = new HashMap<String, String>();
         for (var each : admin.configs(Admin.BROKER, Integer.toString(broker),

@@ -18,7 +18,7 @@ final class DevelopmentUndelete {
 
     private DevelopmentUndelete() {}
 
-    /// The settings that the node gets unless it is told otherwise.
+    /// Returns the default settings: undelete is on if the data directory is new or has the marker file.
     static Map<String, String> defaults(NodeSettings node) {
         Path directory = Path.of(node.metadataLogDir());
         boolean isOn = Files.exists(directory.resolve(MARKER)) || !Files.exists(directory.resolve("meta.properties"));

@@ -27,19 +27,19 @@ import moldau.server.NodeStorage;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 
-/// A node that one of our commands made, and that has its settings still but not its data. It goes back to its cluster
-/// under its id and copies what it held from the others. Left to itself the first node would found a second cluster at
-/// the address of the old one.
+/// Recovers a node created by a `moldau` command that still has its configuration but has lost its data. The node
+/// rejoins its cluster under the same id and replicates its data again. Otherwise the first node would bootstrap a
+/// second cluster at the address of the old one.
 final class EmptiedDisk {
     private static final String CONTROLLERS = QuorumSettings.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS.key();
-    private static final int PATIENCE_MS = 15_000;
+    private static final int TIMEOUT_MS = 15_000;
 
     private final Arguments given;
     private final Path file;
     private final NodeSettings node;
     private final Map<String, String> settings;
 
-    /// What the cluster says.
+    /// The cluster id and the quorum status that the other nodes report.
     private record Found(String clusterId, Quorum.Status quorum) {}
 
     EmptiedDisk(Arguments given, Path file, NodeSettings node) {
@@ -49,16 +49,17 @@ final class EmptiedDisk {
         this.settings = node.settings().given();
     }
 
-    /// Whether the node is such a one. Other directories than its file names are somebody's wish, and no accident.
+    /// Whether the node has lost its data. If an override names another directory than the file does, an empty
+    /// directory is intended and does not count.
     ///
-    /// @param isMade whether the command is one that makes nodes
+    /// @param isMade whether the command is one that creates nodes
     static boolean isSo(Path file, NodeSettings node, boolean isMade) {
         if (!isMade && !Files.exists(file.resolveSibling(NewNode.CLUSTER_ID))) return false;
         return Files.notExists(Path.of(node.metadataLogDir(), "meta.properties"))
                 && SettingsFile.ofNode(file.toString()).metadataLogDir().equals(node.metadataLogDir());
     }
 
-    /// Formats its directories for its cluster, and brings its settings up to date.
+    /// Formats the node's directories with the existing cluster's id, and updates the controller addresses in its file.
     ///
     /// @throws Failure if the cluster is not found; nothing is changed then
     void rejoin(Terminal terminal) {
@@ -81,10 +82,10 @@ final class EmptiedDisk {
 
     private Found find(Terminal terminal) {
         String why = "no other node is known";
-        for (ClusterClients each : ways()) {
+        for (ClusterClients each : candidates()) {
             try (each) {
-                // The others may be starting at this very moment.
-                each.patient(terminal.err(), PATIENCE_MS);
+                // Keep retrying for a while, because the other nodes may still be starting.
+                each.patient(terminal.err(), TIMEOUT_MS);
                 return new Found(each.admin().describeCluster().clusterId(), each.admin().quorum().describe());
             } catch (Refused | Unreachable e) {
                 why = e.getMessage();
@@ -100,18 +101,18 @@ final class EmptiedDisk {
                 .hint("to start a new cluster", "delete " + file.toAbsolutePath().getParent());
     }
 
-    /// The other controllers that its settings name, then the node that the command names.
-    private List<ClusterClients> ways() {
-        var ways = new ArrayList<ClusterClients>();
+    /// Returns the connections to try in order: the other configured controllers, then the `--join` address.
+    private List<ClusterClients> candidates() {
+        var candidates = new ArrayList<ClusterClients>();
         var others = new ArrayList<>(List.of(settings.getOrDefault(CONTROLLERS, "").split("\\s*,\\s*")));
         for (var each : node.controllerListeners()) others.remove(each.at().toString());
         others.remove("");
-        if (!others.isEmpty()) ways.add(ClusterClients.ofControllers(String.join(",", others), asNode()));
-        if (!given.has("--join")) return ways;
+        if (!others.isEmpty()) candidates.add(ClusterClients.ofControllers(String.join(",", others), asNode()));
+        if (!given.has("--join")) return candidates;
         Path user = file.resolveSibling("client.properties");
-        ways.add(new ClusterClients(Session.withPorts(given.get("--join", "")),
+        candidates.add(new ClusterClients(Session.withPorts(given.get("--join", "")),
                 isSecure() && Files.isReadable(user) ? SettingsFile.read(user.toString()) : Map.of()));
-        return ways;
+        return candidates;
     }
 
     private boolean isSecure() {

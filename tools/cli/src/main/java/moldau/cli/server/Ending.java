@@ -10,14 +10,13 @@ import moldau.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The end of a node, whoever asks for it: a signal, or a start that failed. It happens once and is
-/// always reached: a node that does not stop in good order in time is ended without.
+/// Shuts a node down once, after a signal or a failed start. If the graceful shutdown times out, the JVM is halted.
 final class Ending {
     private static final Logger LOG = LoggerFactory.getLogger(Ending.class);
 
-    /// Long enough to sync what a large node has in memory; service managers have less patience.
+    /// The shutdown timeout. It lets a large node flush its logs, and service managers usually time out earlier.
     private static final int SERVING_SECONDS_MAX = 300;
-    /// A node that never served has little to put in order.
+    /// The shorter shutdown timeout for a node that never became ready, and so has little to flush.
     private static final int STARTING_SECONDS_MAX = 30;
 
     private final Server server;
@@ -28,12 +27,12 @@ final class Ending {
         this.server = server;
     }
 
-    /// A signal from here on finds a node to stop, even one that waits for its controller.
+    /// Installs the shutdown hook, so that a signal stops the node even while it waits for its controller.
     void onSignal() {
         Runtime.getRuntime().addShutdownHook(new Thread(this::run, "stop"));
     }
 
-    /// Stops the node in good order, or waits until whoever began that has done it.
+    /// Starts the graceful shutdown unless another thread has, and waits for it to finish.
     void run() {
         if (begun.compareAndSet(false, true)) {
             var stopping = new Thread(this::stop, "stopping");

@@ -12,8 +12,8 @@ import moldau.server.NodeStorage;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 
-/// `server start --format`: any node formats its empty directories, as a container must, where nobody types a command
-/// before the first start.
+/// `server start --format`: formats a node's directories if they are empty. Containers need this, because nobody runs
+/// `kafka-storage.sh` before their first start.
 final class FirstFormat {
     private FirstFormat() {}
 
@@ -29,7 +29,8 @@ final class FirstFormat {
         storage.format(clusterId, quorum(settings, storage), Bootstrap.atFormat(Features.METADATA_LATEST), false);
     }
 
-    /// Several controllers that each founded a quorum would be as many clusters, and none that did would wait for ever.
+    /// Chooses the initial quorum, and fails if that is ambiguous. If each controller bootstrapped a quorum, there
+    /// would be several clusters. If none did, all would wait forever.
     private static Format.Quorum quorum(NodeSettings settings, NodeStorage storage) {
         if (!settings.voters().isEmpty()) return Format.Quorum.None.FIXED;
         if (!settings.isController()) return Format.Quorum.None.ELSEWHERE;

@@ -34,8 +34,8 @@ import moldau.history.Measure;
 import moldau.history.Measured;
 import moldau.history.NodeHistory;
 
-/// `moldau history --at 03:00`: what a node remembers of a time. It reads the node's file, so it also answers
-/// when the node is down, which is when it is asked most.
+/// `moldau history --at 03:00`: shows the metrics that a node recorded at a given time. It reads the node's history
+/// file, so it also works when the node is down, which is when it is needed most.
 public final class HistoryCommand {
     private static final long AT_MS = 300_000;
     private static final long LATELY_MS = 3_600_000;
@@ -97,7 +97,7 @@ public final class HistoryCommand {
         return Exit.OK;
     }
 
-    /// Negative if it is none.
+    /// Parses a time such as `03:00`, `-8h` or `2026-11-01T03:00` into epoch milliseconds; negative if it is invalid.
     static long time(String text, long nowMs, ZoneId zone) {
         if (text.startsWith("-")) {
             long agoMs = Durations.msOrNone(text.substring(1));

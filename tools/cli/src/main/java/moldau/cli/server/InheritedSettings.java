@@ -35,10 +35,11 @@ final class InheritedSettings {
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
             + "|(auto\\.create\\.topics|delete\\.topic|unclean\\.leader\\.election)\\.enable");
-    /// These belong to one machine, or follow from the number of brokers.
+    /// Settings that are not copied, because they are specific to one machine or depend on the number of brokers.
     private static final Pattern OWN = Pattern.compile("log\\.dirs?|.*\\.class\\.path|.*\\.listener\\.name"
             + "|(offsets|share|transaction)\\..*\\.(replication\\.factor|min\\.isr)");
-    /// These work only together with files or values that a broker does not reveal.
+    /// Settings that cause a warning instead of being copied, because they need files or values that a broker does not
+    /// reveal.
     private static final Pattern NAMED = Pattern.compile("authorizer\\.class\\.name|super\\.users|moldau\\.plugins"
             + "|allow\\.everyone\\.if\\.no\\.acl\\.found|.*\\.policy\\.class\\.name|delegation\\.token\\.secret\\.key"
             + "|moldau\\.mirrors\\.credentials\\.dir");
@@ -90,7 +91,8 @@ final class InheritedSettings {
                 .limit(BROKERS_ASKED_MAX).toList();
     }
 
-    /// Prefers a broker with remote storage, because an earlier one may have joined without.
+    /// Returns the static config of one broker. It prefers a broker with remote storage, because others may have joined
+    /// without those settings.
     static SortedMap<String, String> configured(Admin admin) {
         SortedMap<String, String> first = null;
         for (int id : asked(admin)) {
@@ -143,7 +145,8 @@ final class InheritedSettings {
                 copied.put(key, value);
             }
         });
-        // Without a directory, the other settings of the audit log would do nothing. The broker's is on its machine.
+        // The broker's audit directory is a path on its own machine, so the new node gets a local one. Without a
+        // directory, the other audit settings would have no effect.
         copied.computeIfPresent(AUDIT_DIR, (key, theirs) ->
                 own.getOrDefault(key, theirs.isEmpty() ? null : auditDir(folder)));
         if (!lacking.isEmpty()) {

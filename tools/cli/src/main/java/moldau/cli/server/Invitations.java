@@ -29,18 +29,18 @@ import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Wish;
 
-/// Waits for nodes that were given a token and gives each what it takes to belong to the cluster. A token is good
-/// once; nobody listens before the first was made and after the last is used or old.
+/// Serves joining nodes: in exchange for a single-use token, each gets a certificate and the shared settings. The port
+/// is open only until the last token is used or has expired.
 ///
 /// ```text
-///   they   "moldau join 1", secret, their address, their public key      (all under TLS, as UTF strings)
-///   we     true, Welcome    or    false, why not
+///   request    "moldau join 1", secret, address, public key      (all under TLS, as UTF strings)
+///   response   true, JoinResponse    or    false, the reason
 /// ```
 final class Invitations implements AutoCloseable {
     static final String GREETING = "moldau join 1";
-    /// What a certificate can be for.
+    /// Matches the host names and IPv4 addresses for which a certificate can be issued.
     static final String HOST = "[A-Za-z0-9.-]{1,253}";
-    /// Who is slow must not keep others out.
+    /// The time limit per connection, so that slow clients cannot occupy all connection slots.
     private static final Duration CALL_MAX = Duration.ofSeconds(10);
     private static final int CALLS_MAX = 16;
     private static final int TICK_MS = 200;
@@ -52,12 +52,12 @@ final class Invitations implements AutoCloseable {
     private final Semaphore calls = new Semaphore(CALLS_MAX);
     private final List<Ticket> tickets = new ArrayList<>();
 
-    /// Makes the answer for a node: its addresses and its key are given.
-    interface Host extends BiFunction<List<String>, PublicKey, Welcome> {}
+    /// Builds the response to a joining node from that node's addresses and public key.
+    interface Host extends BiFunction<List<String>, PublicKey, JoinResponse> {}
 
     private static final class Ticket {
         final JoinToken token;
-        /// Null until somebody came with it.
+        /// The address of the node that redeemed the token; null while the token is unused.
         String usedBy;
 
         Ticket(JoinToken token) {
@@ -73,7 +73,7 @@ final class Invitations implements AutoCloseable {
         }
     }
 
-    /// @throws IOException if nobody can listen there
+    /// @throws IOException if the address cannot be bound
     Invitations(Clock clock, Authority authority, String host, int port) throws IOException {
         this.clock = clock;
         this.authority = authority;
@@ -114,11 +114,11 @@ final class Invitations implements AutoCloseable {
         return tickets.stream().anyMatch(each -> each.usedBy == null && now.isBefore(each.token.ends()));
     }
 
-    /// Answers until every token is used or old.
+    /// Serves join requests until every token is used or has expired.
     ///
-    /// @param said gets a line for each who came, whether let in or not
+    /// @param said receives one message for each accepted or refused request
     void serve(Host host, Consumer<String> said) throws IOException {
-        // Who has a token is answered to the end.
+        // Keep running until the requests in progress have finished, even after the last token is used.
         while (isAnybodyExpected() || calls.availablePermits() < CALLS_MAX) {
             try {
                 var socket = (SSLSocket) server.accept();
@@ -129,7 +129,7 @@ final class Invitations implements AutoCloseable {
                 Thread call = Thread.ofVirtual().start(() -> answer(socket, host, said));
                 Thread.ofVirtual().start(() -> limit(call, socket));
             } catch (SocketTimeoutException e) {
-                // Time to look at the clock.
+                // The accept timeout lets the loop check whether the tokens have expired.
             }
         }
     }
@@ -143,7 +143,7 @@ final class Invitations implements AutoCloseable {
             try {
                 socket.close();
             } catch (IOException e) {
-                // It is gone, then.
+                // The connection is being discarded, so a failure to close it does not matter.
             }
             calls.release();
         }
@@ -156,7 +156,7 @@ final class Invitations implements AutoCloseable {
             var in = new DataInputStream(socket.getInputStream());
             var out = new DataOutputStream(socket.getOutputStream());
             try {
-                Welcome welcome = welcome(in, from, host);
+                JoinResponse welcome = welcome(in, from, host);
                 out.writeBoolean(true);
                 welcome.write(out);
                 said.accept(from + " has received its certificate");
@@ -166,14 +166,14 @@ final class Invitations implements AutoCloseable {
                 said.accept(from + " is refused: " + e.getMessage());
             }
             out.flush();
-            // Closed by them, else our end could overtake the answer.
+            // Wait for the client to close first, because closing now could cut off the response.
             in.read();
         } catch (IOException e) {
-            // Port scanners and people who gave up need no line each.
+            // Port scans and abandoned connections are not worth reporting.
         }
     }
 
-    private Welcome welcome(DataInputStream in, String from, Host host) throws IOException, Refusal {
+    private JoinResponse welcome(DataInputStream in, String from, Host host) throws IOException, Refusal {
         if (!in.readUTF().equals(GREETING)) throw new Refusal("the two nodes run incompatible versions");
         var secret = new byte[in.readUnsignedByte()];
         in.readFully(secret);

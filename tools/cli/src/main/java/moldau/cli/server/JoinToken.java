@@ -16,11 +16,11 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.Terminal;
 
-/// What one node is told to come into a secure cluster: a secret that is good once and for a short time, and by what to
-/// know the cluster, so that nobody else is told the secret.
+/// Lets one node join a secure cluster. It holds a short-lived, single-use secret, and the fingerprint of the cluster's
+/// CA, so that the node never sends the secret to an impostor.
 ///
-/// @param ends in seconds, so that an old one is known without asking anybody
-/// @param authority the beginning of the SHA-256 of the authority's certificate
+/// @param ends the expiry time. It is encoded in whole seconds, so that the node can check it locally.
+/// @param authority a prefix of the SHA-256 hash of the CA's certificate
 record JoinToken(Instant ends, byte[] secret, byte[] authority) {
     private static final byte VERSION = 1;
     private static final int PART = 16;
@@ -57,7 +57,8 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
         return Optional.of(new JoinToken(ends, secret, authority));
     }
 
-    /// From a file, a person or the input, and not a word of the command: everybody on a machine can read those.
+    /// Reads the token from a file, a prompt or standard input. It is never a command-line argument, because every user
+    /// of the machine can read those.
     static JoinToken asked(Terminal terminal, Arguments given) {
         String text;
         if (given.has("--token-file")) {
@@ -76,7 +77,7 @@ record JoinToken(Instant ends, byte[] secret, byte[] authority) {
                 .hint("on the first node", "moldau server invite"));
     }
 
-    /// To be pasted: whoever has it becomes a node.
+    /// Encodes the token for copy and paste. The text is secret, because anyone who has it can join as a node.
     String reveal() {
         byte[] bytes = ByteBuffer.allocate(LENGTH).put(VERSION).putInt((int) ends.getEpochSecond())
                 .put(secret).put(authority).array();

@@ -11,14 +11,14 @@ import moldau.client.Quorum;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeQuorumResponse;
 
-/// What a cluster has room for when a node joins: the first three vote on metadata, so that one may fail; those after
-/// them are brokers.
+/// The id and role of a joining node. The first three nodes become quorum voters, so that one may fail. Later nodes are
+/// only brokers.
 ///
-/// @param id that no other node has
-/// @param votes whether it is to be a controller, too
-/// @param controllers `host:port` of those there are
-/// @param brokers how many there are with it
-/// @param grows whether the cluster fits the replicas of new topics to its brokers
+/// @param id an unused node id
+/// @param votes whether the node also becomes a controller
+/// @param controllers the `host:port` of each existing controller
+/// @param brokers the number of brokers, including the new node
+/// @param grows whether the cluster adapts the replication factor of new topics to its number of brokers
 record Place(String clusterId, int id, boolean votes, List<String> controllers, int brokers, boolean grows) {
     private static final int VOTERS = 3;
 
@@ -51,7 +51,7 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         return host.indexOf(':') >= 0 && !host.startsWith("[") ? "[" + host + "]" : host;
     }
 
-    /// Nodes that are away keep their ids.
+    /// Returns the lowest unused node id. The ids of registered nodes that are offline count as used.
     private static int freeId(DescribeClusterResponse cluster, Quorum.Status quorum) {
         var taken = new TreeSet<Integer>();
         for (var each : cluster.brokers()) taken.add(each.brokerId());

@@ -17,38 +17,41 @@ import moldau.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Has a node that joined a cluster become a voter, once. `controller.quorum.auto.join.enable` would have it ask
-/// whenever it is none, and so undo `moldau quorum leave`.
+/// Makes a newly joined node a quorum voter, once. With `controller.quorum.auto.join.enable`, the node would rejoin
+/// whenever it is not a voter, and so undo `moldau quorum leave`.
 final class QuorumEntry {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumEntry.class);
 
-    /// The next node that joins is to find this one among the voters; past this time it goes on unseen.
+    /// How long startup waits for this node to become a voter, so that the next joining node sees it in the quorum.
+    /// After that, the attempts continue in the background.
     private static final Duration WAIT = Duration.ofSeconds(15);
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int TRIES_A_WARNING = 40;
 
     private final Server server;
-    private final Path wish;
+    private final Path marker;
 
-    private QuorumEntry(Server server, Path wish) {
+    private QuorumEntry(Server server, Path marker) {
         this.server = server;
-        this.wish = wish;
+        this.marker = marker;
     }
 
-    /// @param file the node's settings, beside which the wish is noted; null without one
+    /// Joins the quorum if the marker file [NewNode#JOINS_QUORUM] exists next to the node's configuration file.
+    ///
+    /// @param file the node's configuration file; null if it has none
     static void ifWished(Server server, String file) {
         if (file == null) return;
-        Path wish = Path.of(file).resolveSibling(NewNode.JOINS_QUORUM);
+        Path marker = Path.of(file).resolveSibling(NewNode.JOINS_QUORUM);
         var settings = server.node().settings();
-        if (!Files.exists(wish) || !settings.isController() || !settings.isBroker()) return;
+        if (!Files.exists(marker) || !settings.isController() || !settings.isBroker()) return;
         try {
-            Thread.ofVirtual().name("quorum-entry").start(new QuorumEntry(server, wish)::insist).join(WAIT);
+            Thread.ofVirtual().name("quorum-entry").start(new QuorumEntry(server, marker)::joinWithRetries).join(WAIT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void insist() {
+    private void joinWithRetries() {
         Map<String, String> asNode = server.clientSettings();
         try (var cluster = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
             for (int tries = 1; ; tries++) {
@@ -61,7 +64,7 @@ final class QuorumEntry {
                 Thread.sleep(PAUSE);
             }
         } catch (IOException e) {
-            LOG.warn("This node is a voter, but will ask to become one at each start until {} is deleted: {}", wish,
+            LOG.warn("This node is a voter, but will ask to become one at each start until {} is deleted: {}", marker,
                     e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -72,10 +75,11 @@ final class QuorumEntry {
         var voter = NewVoter.of(server.node().settings().settings().given());
         var admission = new VoterAdmission(cluster.admin().quorum(), voter);
         admission.carryOut();
-        // A cluster that has only now become one of three need not wait for `balance`, if no topic has fewer replicas.
+        // If the cluster has just grown to three nodes and no topic has fewer replicas, min.insync.replicas can be
+        // raised now, without waiting for `moldau balance`.
         if (!admission.replaces() && ReplicationDefaults.of(cluster.admin()).isInSyncLow()) {
             ReplicationDefaults.raiseInSync(cluster.admin());
         }
-        Files.deleteIfExists(wish);
+        Files.deleteIfExists(marker);
     }
 }

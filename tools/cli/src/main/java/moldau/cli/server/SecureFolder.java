@@ -12,11 +12,11 @@ import moldau.cli.local.SettingsFile;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// What [Securing] has made here, as later commands read it.
+/// Reads the settings and certificates that [Securing] has created in the working directory.
 final class SecureFolder {
     private static final Path FOLDER = Path.of(NodeFolders.SECURE);
 
-    /// @throws Failure if there is none
+    /// @throws Failure if the working directory has no secure node
     SecureFolder() {
         if (Files.exists(file("server.properties"))) return;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "there is no secure node in this directory")
@@ -31,7 +31,7 @@ final class SecureFolder {
         return SettingsFile.read(file("server.properties").toString());
     }
 
-    /// Whether certificates can be issued here.
+    /// Whether this node has the CA's private key, and so can issue certificates.
     boolean hasAuthority() {
         return Files.exists(file("ca.key"));
     }

@@ -24,20 +24,20 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// A node that lets in only who has a password, and speaks to nobody in plain text: `--secure`. All that it
-/// takes is made once, in `moldau-secure/`; the same command starts the same node again. With `--join` the node becomes
-/// one more of a cluster that was made so: `moldau server invite` at the first says where and gives a token.
+/// `--secure`: sets up a node that requires authentication and TLS. Its files are created once, in `moldau-secure/`,
+/// and the same command later restarts the same node. With `--join`, the node joins such a cluster, using the address
+/// and token that `moldau server invite` prints on the first node.
 ///
 /// ```text
-///   ca.pem, ca.key       the authority of the cluster, and its key, which only the first node has
+///   ca.pem, ca.key       the cluster's CA certificate, and its key, which only the first node has
 ///   node.pem             key and certificate of this node
 ///   server.properties    its settings
-///   client.properties    the first user, for our commands beside it and any Kafka client elsewhere
+///   client.properties    the admin's credentials, for local commands and any Kafka client
 ///   audit/               its audit log
 /// ```
 final class Securing {
     static final String USER = "admin";
-    /// Nodes share a name, so that those who come later may do what the first may.
+    /// The common name in all node certificates. One `super.users` entry thus also covers nodes that join later.
     private static final String NODES = "node";
     private static final int PORT = 9092;
     private static final Duration YEARS_10 = Duration.ofDays(3_650);
@@ -56,19 +56,17 @@ final class Securing {
         return given.has("--secure");
     }
 
-    /// The first user's password, if it was made just now; empty else.
+    /// Returns the admin user's password if this run has generated it, or else an empty string.
     String password() {
         return password;
     }
 
-    /// Whether others can be let in here.
+    /// Whether this node has the CA's private key, and so can invite other nodes.
     boolean invites() {
         return Files.exists(folder.resolve("ca.key"));
     }
 
-    /// Makes the node unless it was made before.
-    ///
-    /// @return its `server.properties`
+    /// Creates the node's files unless they exist, and returns the path of its `server.properties`.
     String properties() {
         Path file = folder.resolve("server.properties");
         if (Files.exists(file)) return file.toString();
@@ -91,7 +89,7 @@ final class Securing {
     private int port(String host) {
         int port = given.has("--port") ? given.integer("--port", PORT) : NewNode.freePorts(host, PORT);
         if (port < 1 || port > 65_000) throw given.grammar().misused("--port must be between 1 and 65000");
-        // Before anything is made that would keep the port.
+        // Check the port now, before it is saved in any configuration file.
         if (NewNode.freePorts(host, port) != port) {
             throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", "the address " + host + ":" + port
                     + " or the next port is already in use").hint("another", "--port " + NewNode.freePorts(host, port));
@@ -104,12 +102,12 @@ final class Securing {
                 "ssl.truststore.type", "PEM", "ssl.truststore.certificates", authority);
     }
 
-    /// Trades a token for a certificate, and asks the cluster with it which place is free.
+    /// Redeems a join token for a certificate, and connects with it to find this node's id and role.
     private void join() {
         KeyPair keys = Authority.newKeys();
-        Invited.Accepted accepted = new Invited(given.get("--join", "")).come(JoinToken.asked(terminal, given),
+        JoinClient.Accepted accepted = new JoinClient(given.get("--join", "")).come(JoinToken.asked(terminal, given),
                 given.get("--listen", ""), keys);
-        Welcome welcome = accepted.welcome();
+        JoinResponse welcome = accepted.welcome();
         SecretFile.folder(folder);
         SecretFile.write(folder.resolve("ca.pem"), welcome.authority());
         SecretFile.write(folder.resolve("node.pem"), Authority.keyPem(keys) + welcome.certificate());
@@ -125,7 +123,7 @@ final class Securing {
         });
     }
 
-    private void make(Place place, Welcome welcome, Map<String, String> inherited, String host, int port) {
+    private void make(Place place, JoinResponse welcome, Map<String, String> inherited, String host, int port) {
         var controllers = new ArrayList<>(place.controllers());
         if (place.votes()) controllers.add(host + ":" + (port + 1));
         Map<String, String> settings = settings(host, port, place.votes());
@@ -139,14 +137,14 @@ final class Securing {
                 .join(place.clusterId(), settings);
     }
 
-    /// What stands in the certificate of a node. A clock that is a little behind must not refuse it.
+    /// Describes a node certificate to issue. It is backdated by a day to tolerate clock skew.
     static Wish wish(String subject, List<String> hosts) {
         Instant now = Instant.now();
         List<String> all = Stream.concat(hosts.stream(), Stream.of("127.0.0.1", "localhost")).distinct().toList();
         return new Wish(subject, all, now.minus(Duration.ofDays(1)), now.plus(YEARS_10));
     }
 
-    /// @return the authority's certificate
+    /// Creates and saves the CA and this node's certificate, and returns the CA's certificate as PEM.
     private String certificates(String host) {
         Instant now = Instant.now();
         var authority = new Authority(new Wish("CN=Moldau CA", List.of(), now.minus(Duration.ofDays(1)),
@@ -172,7 +170,7 @@ final class Securing {
         settings.put("ssl.keystore.location", folder.resolve("node.pem").toAbsolutePath().toString());
         settings.put("ssl.truststore.type", "PEM");
         settings.put("ssl.truststore.location", folder.resolve("ca.pem").toAbsolutePath().toString());
-        // Who is in may do what somebody granted: the first user grants, and nodes speak to each other.
+        // Authenticated users need ACLs. Only the admin user, who grants them, and the nodes are super users.
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + USER + ";User:CN=" + NODES);
         settings.put("moldau.durability", "fsync");

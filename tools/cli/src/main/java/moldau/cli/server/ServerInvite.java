@@ -20,24 +20,25 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau server invite`: lets other nodes into the secure cluster of this folder, each by a token that is good once
-/// and for some minutes. It waits until they came.
+/// `moldau server invite`: issues short-lived, single-use tokens with which other nodes join this secure cluster. It
+/// runs until all tokens are used or have expired.
 public final class ServerInvite {
     private static final String USAGE = "moldau server invite [-n nodes] [--minutes 15] [--out file]";
     private static final int MINUTES = 15;
     private static final int MINUTES_MAX = 1_440;
     private static final int NODES_MAX = 100;
-    /// What all nodes must agree on.
+    /// The settings that are sent to a joining node, because they must be equal on all nodes.
     private static final List<String> SHARED = List.of("authorizer.class.name", "super.users",
             "allow.everyone.if.no.acl.found", "sasl.enabled.mechanisms", "delegation.token.secret.key",
             "ssl.principal.mapping.rules", "moldau.durability");
-    /// All nodes must also accept the same tokens, and read the same name and groups from them.
+    /// The prefixes of further shared settings. All nodes must accept the same OAuth tokens, and read the same user
+    /// name and groups from them.
     private static final List<String> SHARED_PREFIXES = List.of("moldau.oidc.", "sasl.oauthbearer.");
 
     private final SecureFolder folder = new SecureFolder();
     private final Map<String, String> node;
     private final Authority authority;
-    /// By which certificates of nodes are known.
+    /// The subject name that all node certificates share.
     private final String subject;
 
     private ServerInvite() {
@@ -98,7 +99,7 @@ public final class ServerInvite {
                 tokens.toString().lines().forEach(each -> out.println("  " + each));
             }
             out.flush();
-            invitations.serve((addresses, key) -> new Welcome(authority.pem(),
+            invitations.serve((addresses, key) -> new JoinResponse(authority.pem(),
                     authority.issue(Securing.wish(subject, addresses), key), endpoint("BROKERS"), shared(), user()),
                     line -> say(out, line));
         } catch (IOException e) {
@@ -118,7 +119,7 @@ public final class ServerInvite {
         return shared;
     }
 
-    /// Whoever administers one node does so at the others.
+    /// Returns the admin's `sasl.jaas.config`, so that commands also work on the new node; empty if it is unreadable.
     private String user() {
         Path file = folder.file("client.properties");
         if (!Files.isReadable(file)) return "";

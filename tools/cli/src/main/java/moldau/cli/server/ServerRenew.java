@@ -17,8 +17,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau server renew`: gives the secure node of this folder a new key and a certificate for it, of the same
-/// authority, so that clients need nothing new. A node that runs takes it by itself.
+/// `moldau server renew`: gives the local secure node a new key and certificate. The CA stays the same, so clients need
+/// no change. A running node reloads the certificate automatically.
 public final class ServerRenew {
     private static final String USAGE =
             "moldau server renew [--host name] [--join host:port] [--token-file file]";
@@ -72,8 +72,8 @@ public final class ServerRenew {
             throw Failure.of(Exit.DENIED, "M-2027 NOT_INVITED",
                     "the join token belongs to a different cluster than this node");
         }
-        // The first name is the one that the node listens at.
-        return new Invited(given.get("--join", "")).come(token, hosts(old).getFirst(), keys).welcome().certificate();
+        // The certificate's first subject alternative name is the host on which the node listens.
+        return new JoinClient(given.get("--join", "")).come(token, hosts(old).getFirst(), keys).welcome().certificate();
     }
 
     private void install(Terminal terminal, String certificate) throws GeneralSecurityException {

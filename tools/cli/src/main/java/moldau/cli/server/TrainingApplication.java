@@ -80,7 +80,7 @@ final class TrainingApplication {
         return settings;
     }
 
-    /// Returns while the records are under way.
+    /// Sends records without waiting for their acknowledgement.
     private void write() {
         send(producer, RECORDS);
     }

@@ -15,17 +15,17 @@ import moldau.broker.config.NodeSettings;
 import moldau.server.Server;
 import moldau.state.cluster.ClusterImage;
 
-/// The part of [Training] in which three nodes replicate, lose their active controller, and take it back. A node first
-/// runs the code of a failover while writes wait for it, so that code must be loaded and linked beforehand.
+/// The part of [Training] in which three nodes replicate, and the active controller is killed and restarted. Failover
+/// code first runs while writes are blocked, so its classes must be loaded and linked ahead of time.
 final class TrainingCluster implements AutoCloseable {
     private static final int NODES = 3;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final int PROBE_MS = 20;
-    /// Brokers find each other within this time, and only then is the death of one noticed at once.
+    /// How long brokers need to start monitoring each other. Only then do they detect a crash immediately.
     private static final int WATCH_BEGINS_MS = 1_300;
 
     private final TrainingFiles files;
-    /// By id, from node 1 on.
+    /// The nodes in id order, starting with node 1.
     private final List<Server> nodes = new ArrayList<>();
     private Process applications;
 
@@ -49,7 +49,8 @@ final class TrainingCluster implements AutoCloseable {
         await("take node " + id + " back", () -> isWhole(nodes.get(id % NODES).node().image()));
     }
 
-    /// Every node loads all classes of the cache when it starts, so the clients run in another process.
+    /// Starts the clients in a separate JVM. That keeps their classes out of the class cache, which every node loads
+    /// completely at startup.
     private void startApplications() throws IOException {
         applications = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
@@ -103,7 +104,7 @@ final class TrainingCluster implements AutoCloseable {
         }
     }
 
-    /// The last nodes could not stop in good order, because they would have no controller.
+    /// Kills the nodes, because the last ones could not do a controlled shutdown without an active controller.
     @Override
     public void close() {
         if (applications != null) applications.destroyForcibly();

@@ -9,8 +9,8 @@ import moldau.client.config.AdminSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.ProducerSettings;
 
-/// Tells of settings of the connection that will change nothing: a slip of the pen, or what our clients do
-/// not have. It is no error, for files are shared with other programs.
+/// Warns about client settings that are misspelled or have no effect in these commands. They are not errors, because
+/// properties files are shared with other programs.
 public final class ClientSettings {
     private static final List<SettingTable> TABLES =
             List.of(ProducerSettings.TABLE, ConsumerSettings.TABLE, AdminSettings.TABLE);
@@ -24,7 +24,7 @@ public final class ClientSettings {
 
     private ClientSettings() {}
 
-    /// @param kind what the line begins with
+    /// Prints a warning with the prefix `kind` for each unknown or ineffective setting.
     public static void warn(PrintStream err, String kind, Map<String, String> settings) {
         for (var each : settings.entrySet()) {
             String key = each.getKey();
@@ -39,7 +39,7 @@ public final class ClientSettings {
         }
     }
 
-    /// The same for properties of what reads lines or prints records.
+    /// Warns about unknown properties of a line reader or a record formatter.
     public static void warn(PrintStream err, Map<String, String> properties, List<String> known) {
         for (String each : properties.keySet()) {
             if (known.contains(each)) continue;

@@ -7,17 +7,17 @@ import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.wire.message.DescribeClusterRequest;
 
-/// The wait for a cluster that is not there yet: compose files and start scripts call Kafka's tools right after they
-/// started the broker.
+/// Waits for a cluster that is still starting. Compose files and start scripts call Kafka's tools right after starting
+/// the broker.
 ///
-/// @param err is told after a second what is waited for
-/// @param msMax below 0 for as long as a question may take
+/// @param err receives a warning after one second of waiting
+/// @param msMax the longest wait; negative for the client's own timeout
 record ClusterStart(PrintStream err, long msMax) {
     private static final long QUIET_MS = 1_000;
 
-    /// Comes back when one of the addresses answers, be it with a refusal.
+    /// Blocks until a bootstrap server responds, even if with an error.
     ///
-    /// @throws Unreachable if none does in time
+    /// @throws Unreachable if none responds in time
     void await(Links links) {
         long waitMs = msMax < 0 ? links.timeoutMs() : msMax;
         long beganMs = links.nowMs();
@@ -27,13 +27,13 @@ record ClusterStart(PrintStream err, long msMax) {
         while (!links.bootstrap().isEmpty()) {
             for (Endpoint each : links.bootstrap()) {
                 try {
-                    // Brokers and controllers both know this question.
+                    // Both brokers and controllers support DescribeCluster.
                     links.await(links.ask(each, DescribeClusterRequest.DEFAULT), deadlineMs);
                     return;
                 } catch (Refused there) {
                     return;
                 } catch (Unreachable e) {
-                    // The question that the deadline cut short says less than the one before.
+                    // If the deadline cut this request short, keep the previous error, which is more informative.
                     if (last == null || links.nowMs() < deadlineMs) last = e;
                 }
             }

@@ -18,20 +18,20 @@ import moldau.client.config.ConsumerSettings;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.engine.share.ShareWorker;
 
-/// Prints the records of a queue as a member of a share group. It takes no more than it is to print, and says what
-/// became of a record only when that has left this process.
+/// Prints records as a member of a share group. It acquires no more records than it will print, and acknowledges a
+/// record only after the output has been flushed.
 public final class QueueReader implements AutoCloseable {
     private static final Duration WAIT = Duration.ofMillis(200);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
     private final Terminal terminal;
     private final ShareWorker<Job> worker;
     private long count;
 
-    /// @param deliveries how often it has been delivered, this time included
+    /// An acquired record with its delivery count, which includes this delivery.
     public record Job(Received record, int deliveries) {}
 
-    /// @param settings of the connection, with `group.id`
+    /// @param settings the client settings, including `group.id`
     public QueueReader(Terminal terminal, Map<String, String> settings, Collection<String> topics) {
         var all = new HashMap<>(settings);
         all.putIfAbsent(ConsumerSettings.SHARE_ACQUIRE_MODE.key(), "record_limit");
@@ -43,11 +43,11 @@ public final class QueueReader implements AutoCloseable {
         worker.subscribe(topics);
     }
 
-    /// Takes what comes within a moment.
+    /// Polls once, and prints and acknowledges the records.
     ///
-    /// @param countMax how many are to be printed in all
-    /// @param print says what became of each
-    /// @return whether anything came
+    /// @param countMax the limit on printed records, over all calls
+    /// @param print prints a record, and returns how to acknowledge it
+    /// @return whether any record arrived
     public boolean read(long countMax, Function<Job, AcknowledgeType> print) {
         worker.wantAtMost(countMax - count);
         Map<TopicPartition, List<Job>> taken = worker.poll(WAIT);
@@ -59,7 +59,7 @@ public final class QueueReader implements AutoCloseable {
                 verdicts.add(() -> worker.acknowledge(partition, job.record.offset(), true, type.id));
             }));
         } finally {
-            // This flushes.
+            // The call to checkError() flushes the output, so records are acknowledged only after they are written.
             if (!terminal.out().checkError()) verdicts.forEach(Runnable::run);
         }
         if (!worker.isDecided()) {
@@ -87,7 +87,7 @@ public final class QueueReader implements AutoCloseable {
 
     @Override
     public void close() {
-        worker.close(PATIENCE);
+        worker.close(CLOSE_TIMEOUT);
         warn();
     }
 }

@@ -14,7 +14,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 
-/// Which schema registry a command asks: one at an address, or else the cluster's own, by its topic.
+/// Chooses a command's schema registry: a remote one by its URL, or else the built-in one, accessed through its topic.
 public final class RegistryOption {
     public static final String NAME = "--registry";
 
@@ -27,7 +27,7 @@ public final class RegistryOption {
                 "the schema registry (default: " + VARIABLE + ", or the cluster's built-in registry)");
     }
 
-    /// Asks nobody yet.
+    /// Creates the registry client without sending any request.
     public static RegistryClient open(Terminal terminal, Arguments given, ClusterClients cluster) {
         return new RegistryClient(
                 remote(terminal, given, cluster).orElseGet(() -> new LocalRegistry(new SchemaStore(cluster::admin))));

@@ -63,7 +63,7 @@ public final class SavedLogin {
         }
     }
 
-    /// The client makes an instance by its name.
+    /// The SASL callback handler that supplies the saved token. The client instantiates it by its class name.
     public static final class Handler extends TokenHandler {
         private SavedLogin login;
 
@@ -92,7 +92,7 @@ public final class SavedLogin {
         this.file = file;
     }
 
-    /// The place for a login at these brokers, which may hold none.
+    /// Returns the saved login for these brokers. Its file may not exist.
     public static SavedLogin at(Terminal terminal, String brokers) {
         String cluster = Arrays.stream(brokers.replace("localhost:", "127.0.0.1:").split(",")).sorted()
                 .collect(Collectors.joining(","));
@@ -154,9 +154,9 @@ public final class SavedLogin {
         locked(() -> write(choices, grant));
     }
 
-    /// A valid access token. Renews the login if that is due.
+    /// Returns a valid access token, and refreshes it first if half of its lifetime has passed.
     ///
-    /// @throws Failure if there is none
+    /// @throws Failure if there is no valid token
     public AccessToken token() {
         Map<String, String> saved = read();
         return isDue(saved) ? locked(this::renew) : valid(saved, "your login has expired");
@@ -244,7 +244,7 @@ public final class SavedLogin {
         return new AccessToken(grant.accessToken(), nowMs + lifeMs);
     }
 
-    /// Providers may accept a refresh token only once, so processes and threads take turns.
+    /// Runs a change under a lock across threads and processes, because providers may accept a refresh token only once.
     private <T> T locked(Change<T> change) {
         synchronized (SavedLogin.class) {
             try (var lock = FileChannel.open(file.resolveSibling(file.getFileName() + ".lock"), CREATE, WRITE);

@@ -11,7 +11,7 @@ import moldau.wire.batch.Records;
 final class BatchRows implements AutoCloseable {
     private final RowMaker maker;
     private final PlainRecords plain = new PlainRecords();
-    /// Follows `plain` only as far as a record needs it.
+    /// The full record decoder. It catches up with `plain` only when the fast path cannot handle a record.
     private final Records full = new Records();
     private Slice slice;
     private Batch batch;
@@ -25,7 +25,7 @@ final class BatchRows implements AutoCloseable {
         this.maker = maker;
     }
 
-    /// @param next stays unchanged until [#hasMore] is false
+    /// Starts reading a batch. The caller must not modify it until [#hasMore] returns false.
     void begin(Slice of, Batch next) {
         slice = of;
         batch = next;

@@ -5,18 +5,18 @@ import moldau.registry.record.ReadAs;
 import moldau.registry.record.TimeText;
 import org.duckdb.DuckDBColumnType;
 
-/// The types that have no parts. Times and JSON travel as numbers and texts, and the table's view converts them.
-/// A cell is a `Boolean`, a `Long`, a `Double`, or the bytes of a text in UTF-8.
+/// The scalar column types. Times and JSON are passed to DuckDB as numbers and strings, and the table's view converts
+/// them. A cell is a `Boolean`, a `Long`, a `Double`, or the UTF-8 bytes of a string.
 enum ColumnType implements SqlType {
     /// Only nulls were seen.
     UNKNOWN("varchar"),
     BOOLEAN("boolean", DuckDBColumnType.BOOLEAN, "%s"),
     INTEGER("bigint", DuckDBColumnType.BIGINT, "%s"),
-    /// Numbers that a double gives back as they were written.
+    /// Numbers that round-trip through a double without loss.
     REAL("double", DuckDBColumnType.DOUBLE, "%s"),
-    /// Numbers that neither a double nor a decimal holds all of.
+    /// Numbers that are rounded, because neither a double nor one decimal type can hold all of them exactly.
     ROUNDED_REAL("double", DuckDBColumnType.DOUBLE, "%s"),
-    /// In microseconds, as the times below are.
+    /// A date. Like the timestamps below, except [#NANO_TIME], it is passed to DuckDB in epoch microseconds.
     DATE("date", DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
     LOCAL_TIME("timestamp", DuckDBColumnType.BIGINT, "make_timestamp(%s)"),
     TIME("timestamptz", DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
@@ -30,10 +30,10 @@ enum ColumnType implements SqlType {
     TEXT_AND_NUMBERS("varchar"),
     /// Objects and lists that have no type in common.
     JSON("json"),
-    /// As [#JSON], and single values too.
+    /// Like [#JSON], but scalar values are allowed too.
     ANY_JSON("json");
 
-    /// What 64 bits of nanoseconds can hold.
+    /// The range of timestamps that fit into 64-bit epoch nanoseconds.
     private static final Instant NANOS_MIN = Instant.parse("1678-01-01T00:00:00Z");
     private static final Instant NANOS_MAX = Instant.parse("2262-01-01T00:00:00Z");
 
@@ -51,7 +51,7 @@ enum ColumnType implements SqlType {
         this.conversion = conversion;
     }
 
-    /// The type of keys or values that are read in this way.
+    /// Returns the column type for a choice of `--key-as` or `--value-as`.
     ///
     /// @param choice null if the user has made none
     static ColumnType of(ReadAs choice) {

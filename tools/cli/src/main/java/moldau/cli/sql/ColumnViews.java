@@ -18,19 +18,19 @@ final class ColumnViews {
     private final SyntaxTree query;
     private final List<FieldUse> uses;
     private final ListSubscripts subscripts;
-    /// By the column's name in SQL.
+    /// The notes for the user, keyed by the column's SQL name.
     private final Map<String, Set<String>> remarks = new LinkedHashMap<>();
 
-    /// A part of a column.
+    /// A column or a value nested in it, with the query's uses of it.
     ///
-    /// @param name as SQL writes it
-    /// @param isInJson whether something around it is wanted as JSON
+    /// @param name its path in SQL syntax
+    /// @param isInJson whether the query uses an enclosing value as JSON
     private record Place(String column, String name, List<FieldUse> uses, boolean isInJson) {
         boolean hasWhole(Predicate<FieldUse> test) {
             return uses.stream().filter(FieldUse::isWhole).anyMatch(test);
         }
 
-        /// The uses that reach its parts. A use of its whole JSON does so as `isInJson`.
+        /// Returns the uses that apply to nested values. A use of the whole value as JSON is passed down as `isInJson`.
         private List<FieldUse> inner() {
             return uses.stream().filter(each -> !each.isWhole() || each.kind() == Kind.TYPED).toList();
         }
@@ -58,7 +58,7 @@ final class ColumnViews {
     Column of(Column field, String name) {
         var place = new Place(name, quoted(name), FieldUse.of(name, uses), false);
         SqlType type = field.type();
-        // A column that also has single values shows them without JSON's quotes.
+        // A column that mixes scalars with objects or lists becomes text, so that strings appear without JSON quotes.
         if (type == ColumnType.ANY_JSON) {
             note(place, "is text, because only some of its values are objects or lists; ->> reads those");
             return new Column(field.name(), ColumnType.TEXT_AND_NUMBERS, null);
@@ -126,7 +126,7 @@ final class ColumnViews {
         return type;
     }
 
-    /// As text, 9 sorts after 10.
+    /// Warns that a column of mixed types is compared as text, where 9 sorts after 10.
     private void noteMixed(Place place, String some, String type) {
         note(place, "is compared and sorted as text, because only some of its values are " + some + "; try_cast("
                 + place.name + " as " + type + ") converts them, and gives NULL for the rest");
@@ -138,7 +138,7 @@ final class ColumnViews {
         remarks.computeIfAbsent(place.column, _ -> new LinkedHashSet<>()).add(place.name + " " + remark);
     }
 
-    /// @param isUsed is asked about each column's name in SQL
+    /// Returns the notes for the columns whose SQL names `isUsed` accepts.
     List<String> remarks(Predicate<String> isUsed) {
         return remarks.entrySet().stream().filter(each -> isUsed.test(each.getKey()))
                 .flatMap(each -> each.getValue().stream()).toList();

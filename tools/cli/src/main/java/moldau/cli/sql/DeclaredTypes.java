@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.Set;
 import moldau.registry.format.DataType;
 
-/// The types in SQL of what a schema declares. Where it declares nothing, or a record contains itself, the type is
-/// [ColumnType#UNKNOWN], and the records show the rest.
+/// Converts a schema's types to SQL types. Untyped and recursive parts become [ColumnType#UNKNOWN], and are then
+/// inferred from the records.
 final class DeclaredTypes {
     private final Set<DataType> enclosing = new HashSet<>();
-    /// Records that each use the next one twice would unfold to a type of any size.
+    /// Limits the size of the result. Nested record types that each use the next one twice would expand exponentially.
     private int partsLeft = 2 * TypeWidening.STRUCT_SIZE_MAX;
 
     private DeclaredTypes() {}

@@ -86,7 +86,8 @@ final class FieldReader {
         }
     }
 
-    /// That a nested value does not fit shows only within it, so the record is read once more.
+    /// Widens the columns whose values did not fit. The record is parsed again, because a mismatch in a nested value is
+    /// found only after part of the value was consumed.
     private void widen(byte[] json, int from, int length, DataType declared, Set<String> misfits) {
         try (JsonParser parser = JsonCells.JSON.createParser(ObjectReadContext.empty(), json, from, length)) {
             parser.nextToken();

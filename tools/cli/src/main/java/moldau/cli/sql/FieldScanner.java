@@ -16,16 +16,17 @@ import moldau.cli.sql.TopicColumns.Column;
 /// It gives up on whatever is unusual or wrong, such as an escape in a wanted text or a value that does not fit its
 /// column. Jackson then reads the record, so only Jackson decides what is malformed. For one thread.
 final class FieldScanner {
-    /// What the methods that return the position behind something return when they give up.
+    /// Returned instead of an end position when the fast path gives up on a record.
     private static final int UNUSUAL = -1;
     private static final int UNWANTED = -1;
-    /// These limits are below Jackson's.
+    /// These limits are stricter than Jackson's, so the fast path accepts nothing that Jackson would reject.
     private static final int DEPTH_MAX = 32;
     private static final int NAME_BYTES_MAX = 256;
     private static final int NUMBER_BYTES_MAX = 64;
-    /// So many digits always fit into a `long`.
+    /// An integer with at most this many digits always fits into a `long`.
     private static final int LONG_DIGITS_MAX = 18;
-    /// So many digits and each of these powers are exact as a `double`, so their quotient is correctly rounded.
+    /// An integer of this many digits and each power of ten below are exact doubles, so their quotient is correctly
+    /// rounded.
     private static final int DOUBLE_DIGITS_MAX = 15;
     private static final double[] POWERS_OF_TEN =
             {1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9, 1e10, 1e11, 1e12, 1e13, 1e14, 1e15};
@@ -70,7 +71,7 @@ final class FieldScanner {
         this.needsColumn = needsColumn;
     }
 
-    /// @return false if it has given up; some cells may then be filled
+    /// Fills the cells from a JSON object. Returns false if the full parser is needed; some cells may then be filled.
     boolean scan(byte[] json, int from, int end, Object[] cells) {
         if (from == end || json[from] != '{') return false;
         int missing = positions.size();
@@ -109,7 +110,7 @@ final class FieldScanner {
         return new Member(lead, length, positions.getOrDefault(name, UNWANTED));
     }
 
-    /// @return null to give up
+    /// Converts a JSON value to a cell, or returns null if the full parser is needed.
     private static Object cell(Column column, byte[] json, int start, int stop) {
         if (!(column.type() instanceof ColumnType type)) return null;
         byte first = json[start];
@@ -195,12 +196,12 @@ final class FieldScanner {
         return at < end && json[at] == '"' ? at + 1 : restOfTextEnd(json, at, end);
     }
 
-    /// Passes printable ASCII characters other than a quote or a backslash, eight at a time. It may stop early.
+    /// Skips printable ASCII characters other than a quote or a backslash, eight at a time. It may stop early.
     private static int plainEnd(byte[] json, int start, int end) {
         int at = start;
         while (at < end && at <= json.length - Long.BYTES) {
             long word = (long) WORDS.get(json, at);
-            // Subtracting sets the high bit of the first byte that is too small.
+            // This sets the high bit of the first byte that is non-ASCII, a control character, a quote or a backslash.
             long stops = (word | word - ONES * ' ' | (word ^ ONES * '"') - ONES | (word ^ ONES * '\\') - ONES) & HIGHS;
             if (stops != 0) return Math.min(end, at + Long.numberOfTrailingZeros(stops) / Byte.SIZE);
             at += Long.BYTES;
@@ -232,7 +233,7 @@ final class FieldScanner {
         return start + 6;
     }
 
-    /// Passes a character of several bytes, if it is well-formed UTF-8: in its shortest form, and not a surrogate.
+    /// Skips a multi-byte character if it is well-formed UTF-8: in its shortest form, and not a surrogate.
     private static int characterEnd(byte[] json, int start, int end) {
         int first = json[start] & 0xff;
         int stop = start + (first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2);
@@ -261,7 +262,7 @@ final class FieldScanner {
         int at = start;
         if (end - start >= Long.BYTES) {
             long values = (long) WORDS.get(json, start) ^ ONES * '0';
-            // Adding sets the high bit of the first byte that is above 9.
+            // The addition sets the high bit of the first byte that is not a digit.
             long stops = (values | values + ONES * (0x80 - 10)) & HIGHS;
             at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
             if (stops != 0) return at == start ? UNUSUAL : at;

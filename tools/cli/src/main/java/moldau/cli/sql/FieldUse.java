@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 /// @param path from the column's name downward
 record FieldUse(List<Step> path, Kind kind) {
     enum Kind {
-        /// It is compared, computed with, or written with its type.
+        /// The value is compared, used in a computation, or written with its SQL type.
         TYPED,
-        /// It is only tested for null, or handed to an outer query.
+        /// The value is only tested for null, or passed to an outer query.
         PASSED,
-        /// It is printed or used as text, so an object or a list is wanted as the JSON that it was.
+        /// The value is printed or used as text, so an object or a list should keep its original JSON.
         TEXT,
-        /// It is cast to another type than text, which works from JSON too.
+        /// The value is cast to a non-text type, which also works from JSON.
         CAST,
-        /// An operator such as `->>` looks into it. A text may hold JSON too.
+        /// A JSON operator such as `->>` extracts from the value, which may also be a string that holds JSON.
         JSON_CONTAINER,
-        /// A JSON function takes it, so even a single value is wanted as JSON.
+        /// The value is passed to a JSON function, so even a scalar is needed as JSON.
         JSON
     }
 
@@ -31,7 +31,7 @@ record FieldUse(List<Step> path, Kind kind) {
 
     record Name(String name) implements Step {}
 
-    /// A subscript that is no text.
+    /// A subscript that is not a string literal, such as `[1]`.
     record Index(SyntaxTree subscript) implements Step {}
 
     /// Each column, as `*` selects them.
@@ -41,12 +41,12 @@ record FieldUse(List<Step> path, Kind kind) {
         return new FieldUse(List.of(), kind);
     }
 
-    /// The same use, as seen from the value that this step starts at.
+    /// Returns this use with `step` prepended to its path.
     FieldUse after(Step step) {
         return new FieldUse(Stream.concat(Stream.of(step), path.stream()).toList(), kind);
     }
 
-    /// The same use, as seen from where its first step leads. A use of a whole value is one of each of its parts.
+    /// Returns this use without the first step of its path. A use of a whole value applies to its parts unchanged.
     FieldUse rest() {
         return isWhole() ? this : new FieldUse(path.subList(1, path.size()), kind);
     }
@@ -68,7 +68,7 @@ record FieldUse(List<Step> path, Kind kind) {
         return (kind == Kind.CAST || isByJsonOperator()) && path.stream().allMatch(Name.class::isInstance);
     }
 
-    /// Those of the uses of a row or a struct that concern this field, as seen from the field.
+    /// Returns the uses that concern one field of a row or struct, with their paths relative to that field.
     static List<FieldUse> of(String field, Collection<FieldUse> uses) {
         return uses.stream().filter(each -> each.isWhole() || each.path.getFirst().leadsTo(field))
                 .map(FieldUse::rest).toList();

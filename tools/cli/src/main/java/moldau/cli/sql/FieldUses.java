@@ -15,11 +15,12 @@ import moldau.cli.sql.FieldUse.Kind;
 /// Finds out from a query's syntax how it uses its columns. It goes by names, and follows aliases. Whatever it does not
 /// recognize counts as [Kind#TYPED], which gives DuckDB's own meaning.
 final class FieldUses {
-    /// An alias may have the name of what it stands for, so following aliases needs an end.
+    /// Limits alias resolution, which could otherwise loop, because an alias can have the name of its own source
+    /// column.
     private static final int ALIAS_ROUNDS_MAX = 6;
     private static final FieldUse TYPED = FieldUse.whole(Kind.TYPED);
     private static final FieldUse PASSED = FieldUse.whole(Kind.PASSED);
-    /// These return one of the values of their first argument.
+    /// Matches the aggregate and window functions that return one of their first argument's values unchanged.
     private static final Pattern CHOOSING =
             Pattern.compile("(first|last|any|nth)(_value)?|arbitrary|lag|lead|arg_?(max|min)(_null)?|(max|min)_by");
     private static final Pattern ON_TEXT = Pattern.compile(
@@ -36,7 +37,9 @@ final class FieldUses {
 
     private FieldUses() {}
 
-    /// @param ofResult what becomes of the result's columns
+    /// Returns all column uses in a statement.
+    ///
+    /// @param ofResult how the output format uses the result's columns
     static List<FieldUse> in(SyntaxTree statement, Kind ofResult) {
         var found = new FieldUses();
         statement.all().forEach(found::noteNames);
@@ -113,7 +116,8 @@ final class FieldUses {
             each.list("orders").forEach(order -> keys.add(order.child("expression")));
         }
         boolean followsStar = select.list("select_list").subList(0, index).stream().anyMatch(it -> it.is("STAR"));
-        // A position among the columns of `*` hardly ever means a nested one, and is no reason to respell them all.
+        // A positional key such as ORDER BY 1 rarely refers to a nested column of `*`. It is ignored there, because
+        // treating all columns as typed would change how their JSON is printed.
         boolean isStar = select.list("select_list").get(index).is("STAR");
         return keys.stream().anyMatch(key -> key.is("STAR")
                 || key.integer() != null && !isStar && (followsStar || key.integer() == index + 1));

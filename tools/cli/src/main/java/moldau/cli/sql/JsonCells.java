@@ -19,11 +19,12 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Makes a cell of a JSON value, if its type holds the value as it is. This is the one place that says what fits.
+/// Converts JSON values to cells if the column's type can hold them without loss. This class defines which values fit a
+/// type.
 final class JsonCells {
     static final JsonFactory JSON = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
 
-    /// A double holds every number with so many digits.
+    /// A decimal number with at most this many digits round-trips through a double.
     private static final int EXACT_DIGITS_MAX = 15;
     /// Protobuf's JSON puts 64-bit numbers in quotes.
     private static final Pattern QUOTED_INTEGER = Pattern.compile("-?\\d{1,20}");
@@ -76,14 +77,14 @@ final class JsonCells {
         return declared.branches().contains(DataType.Simple.TEXT);
     }
 
-    /// JSON does not show that a text in quotes is a number. Only a schema does.
+    /// Whether the current value is a number. A quoted number counts only if the schema declares a numeric type.
     static boolean isNumber(JsonParser parser, DataType declared) {
         if (parser.currentToken() != JsonToken.VALUE_STRING) return parser.currentToken().isNumeric();
         return !isText(declared) && declared.branches().stream().anyMatch(DataType::isNumber)
                 && (NOT_FINITE.contains(parser.getString()) || QUOTED_INTEGER.matcher(parser.getString()).matches());
     }
 
-    /// @return null if the number is not finite, or its exponent is beyond all use
+    /// Parses a number exactly. Returns null if it is not finite or its exponent is too large.
     static BigDecimal exact(String number) {
         try {
             return PlainJson.number(number);
@@ -100,8 +101,8 @@ final class JsonCells {
         }
     }
 
-    /// @return null if the nearest double is another number. Programs print one double with different numbers of
-    ///     digits, and each of those spellings counts as that double.
+    /// Parses a double, or returns null if that would lose precision. Programs print the same double with different
+    /// numbers of digits, and each such spelling is accepted.
     static Double real(String number) {
         double near = Double.parseDouble(number);
         boolean isNormal = Double.isFinite(near) && Math.abs(near) >= Double.MIN_NORMAL;
@@ -157,7 +158,7 @@ final class JsonCells {
                 fits &= copy(in, member.type(), declared.field(name), out.writeName(member.name()));
             }
         }
-        // DuckDB's strict conversion, which turns nothing into null by itself, wants every field.
+        // DuckDB's from_json_strict requires every field, so missing fields are written as explicit nulls.
         for (StructType.Member each : type.members().values()) {
             if (!written.get(each.position())) out.writeNullProperty(each.name());
         }

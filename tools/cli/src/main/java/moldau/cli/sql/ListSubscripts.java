@@ -7,26 +7,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/// The numbers by which a query picks elements of a topic's lists. DuckDB counts a list from 1 and JSON from 0, and
-/// queries for release 0.5.0 had JSON. A query shows that it counts from 0 by `[0]`, which in a list is always null, or
-/// by giving an element to a JSON operator. Its numbers are then raised by one.
+/// Tracks a query's list subscripts. DuckDB indexes lists from 1 and JSON arrays from 0, and in release 0.5.0 lists
+/// were JSON. A query counts as zero-based if it uses `[0]`, which is always null in a list, or passes an element to a
+/// JSON operator. Its constant subscripts are then incremented.
 final class ListSubscripts {
     private final Set<SyntaxTree> constants = new HashSet<>();
     private boolean countsFromZero;
     private boolean hasComputed;
 
-    /// @param use of a list
+    /// Records the subscript, if this use of a list has one.
     void note(FieldUse use) {
         if (use.isWhole() || !(use.path().getFirst() instanceof FieldUse.Index(SyntaxTree subscript))) return;
         Integer index = subscript.integer();
         hasComputed |= index == null;
-        // Both count from the end alike.
+        // Negative subscripts count from the end in both lists and JSON, so they need no adjustment.
         if (index == null || index < 0) return;
         constants.add(subscript);
         countsFromZero |= index == 0 || use.isByJsonOperator();
     }
 
-    /// The query as DuckDB is to run it.
+    /// Returns the SQL to run, with zero-based subscripts converted to DuckDB's one-based ones.
     String adjusted(LockedDatabase database, SyntaxTree query, String sql) throws SQLException {
         if (!countsFromZero) return sql;
         // A column without an alias is named after its expression, as the user wrote it.
@@ -42,7 +42,7 @@ final class ListSubscripts {
         }).asStatement(database);
     }
 
-    /// Empty if the query picks no element from the start of a list.
+    /// Returns a note on whether subscripts start at 0 or 1; empty if the query has no subscript that this affects.
     Optional<String> remark() {
         if (countsFromZero) {
             return Optional.of("[0] is the first element of a list in this query, as in JSON; without [0] and JSON"

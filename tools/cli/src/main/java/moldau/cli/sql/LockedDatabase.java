@@ -44,7 +44,7 @@ final class LockedDatabase implements AutoCloseable {
             connection = new DuckDBDriver().connect("jdbc:duckdb:", settings());
             for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",
                     "enable_external_access = false", "TimeZone = 'UTC'",
-                    // Filters would collect 2,048 rows of any size, beyond the limit of memory.
+                    // With caching, filters would buffer 2,048 rows of any size, regardless of the memory limit.
                     "enable_caching_operators = false", "lock_configuration = true")) {
                 execute("set " + each);
             }
@@ -117,7 +117,8 @@ final class LockedDatabase implements AutoCloseable {
 
     /// DuckDB's message, without its excerpt of the statement into which the query was wrapped.
     Failure explained(SQLException e) {
-        // DuckDB would advise settings, which are locked. It passes on the heap's error as text.
+        // Replace DuckDB's out-of-memory message, which suggests settings that are locked. It reports a Java
+        // OutOfMemoryError only as text.
         if (OUT_OF_MEMORY.matcher(e.getMessage()).find()) return memory.exhausted();
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))

@@ -12,25 +12,26 @@ import moldau.cli.terminal.Failure;
 /// @param threads of DuckDB, each of which has a consumer
 record QueryMemory(int totalMb, int databaseMb, int threads) {
     static final String OPTION = "--memory";
-    /// `bin/memory.sh` knows these two numbers too.
+    /// The default of `--memory`. Keep this and [#PROCESS_MB_MIN] in sync with `bin/memory.sh`.
     static final int DEFAULT_MB = 1024;
-    /// The least that a whole process fits into.
+    /// The minimum memory that the whole process needs.
     static final int PROCESS_MB_MIN = 384;
 
-    /// The code and the classes of the JVM and of DuckDB, and the JVM's compilers.
+    /// The fixed memory overhead: the code and classes of the JVM and DuckDB, and the JIT compilers.
     private static final int FIXED_MB = 150;
     /// What a thread holds outside the heap and DuckDB's limit: its consumer's buffers, and the rows on their way.
     private static final int THREAD_MB = 16;
     /// DuckDB does not count all that it allocates, and its allocator keeps some of what is freed.
     private static final int COUNTED_PERCENT = 90;
     private static final int DATABASE_MB_MIN = 32;
-    /// A thread needs this much of the heap, and twice as much of the rest.
+    /// The heap that each query thread needs. It needs twice as much memory outside the heap.
     private static final int THREAD_HEAP_MB = 32;
     private static final int THREADS_MAX = 8;
 
-    /// A value that the process does not fit into limits DuckDB alone, because scripts of earlier releases pass such.
+    /// Divides `--memory`. A value that is too small for the whole process limits only DuckDB, because scripts for
+    /// earlier releases pass such values.
     ///
-    /// @param err is told of that
+    /// @param err receives a warning in that case
     /// @throws Failure if the value is too little even for DuckDB
     static QueryMemory of(Arguments given, PrintStream err) {
         // The JVM leaves one of the collector's two survivor spaces out of this figure.

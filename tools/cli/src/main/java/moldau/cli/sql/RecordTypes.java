@@ -8,10 +8,10 @@ import moldau.registry.format.ParsedSchema;
 import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
 
-/// Finds the types that schemas declare for a topic's records, and gives the topic's columns those of the latest
-/// schema. For any thread.
+/// Finds the types that schemas declare for a topic's records, and applies the latest schema's types to the topic's
+/// columns. Thread-safe.
 final class RecordTypes {
-    /// A topic rarely has more versions and messages. Beyond that, their types are worked out again.
+    /// The size at which the type cache is cleared. A topic rarely has more schema versions and Protobuf messages.
     private static final int KEPT_MAX = 1_000;
 
     /// @param reader null unless the value was given the names and defaults of a later version
@@ -47,7 +47,9 @@ final class RecordTypes {
         return written;
     }
 
-    /// @param message of Protobuf; null for the first
+    /// Returns the type that the topic's latest schema declares.
+    ///
+    /// @param message the name of a Protobuf message; null for the schema's first message
     DataType ofLatest(String message) {
         ParsedSchema schema = latest.ifAvailable(topic);
         return schema == null ? DataType.Simple.ANY : schema.type(message);

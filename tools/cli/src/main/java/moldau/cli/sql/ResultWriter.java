@@ -36,7 +36,7 @@ final class ResultWriter {
     private static final int PAGE_BYTES = 16 << 20;
     /// DuckDB's own size of a row group in a Parquet file.
     private static final int GROUP_ROWS_MAX = 122_880;
-    /// A thread holds a whole row group in several forms, and cannot spill them.
+    /// How many copies of a Parquet row group to budget for. A thread holds several forms of it, and cannot spill them.
     private static final int GROUP_COPIES = 8;
     private static final String AS_JSON =
             "select to_json(" + TopicQuery.RESULT + ")::varchar from " + TopicQuery.RESULT;
@@ -62,7 +62,7 @@ final class ResultWriter {
                 SliceReader.ROWS_MAX, GROUP_ROWS_MAX);
     }
 
-    /// @param file null for `otherwise`
+    /// Writes the result to `file`, or to the stream `otherwise` if `file` is null.
     void write(String format, Path file, PrintStream otherwise) {
         try {
             if (file == null) write(format, otherwise);
@@ -102,8 +102,8 @@ final class ResultWriter {
         Files.copy(file, out);
     }
 
-    /// DuckDB hands over 2,048 rows at once, whatever their size and its limit of memory. So large rows are asked for
-    /// in pages, unless a column hides their numbers.
+    /// Iterates over the result. DuckDB returns 2,048 rows at once regardless of their size and its memory limit. So
+    /// large rows are paged by `rowid`, unless a result column shadows that name.
     private void eachRow(String texts, RowTaker taker) throws SQLException, IOException {
         if (pageRows >= SliceReader.ROWS_MAX || headings().stream().anyMatch(it -> it.name.equalsIgnoreCase("rowid"))) {
             eachRowOfPage(texts, taker);
@@ -160,7 +160,7 @@ final class ResultWriter {
         return headings;
     }
 
-    /// DuckDB writes all values, so that they look the same in each format.
+    /// Returns a query that casts every result column to text, so that values look the same in each output format.
     private String asText() throws SQLException {
         var cells = new StringJoiner(", ", "select ", " from " + TopicQuery.RESULT);
         for (Heading each : headings()) {
@@ -220,7 +220,7 @@ final class ResultWriter {
         }
     }
 
-    /// A `PrintStream` would hide that the disk is full.
+    /// Prints a table through a buffer, because a `PrintStream` on `out` would swallow errors such as a full disk.
     private static void print(OutputStream out, Table table) throws IOException {
         var text = new ByteArrayOutputStream();
         table.print(new PrintStream(text, false, StandardCharsets.UTF_8));

@@ -20,9 +20,9 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 
-/// Turns records into the cells that a query uses, where their bytes lie. For one thread.
+/// Converts records into the cells that a query uses, reading their bytes in place. Not thread-safe.
 final class RowMaker {
-    /// For each cell, the part of the record that it shows; null for a field.
+    /// For each cell, its built-in column, such as the key or the offset; null for a field of the record's value.
     private final Own[] own;
     private final boolean wantsFields;
     private final boolean needsOnlyFields;
@@ -86,17 +86,18 @@ final class RowMaker {
         return cells;
     }
 
-    /// How many of the records had a value without fields, where fields were wanted.
+    /// How many record values could not be read as objects, although the query uses their fields.
     long unstructured() {
         return unstructured;
     }
 
-    /// How many keys and values were not what the user has chosen to read them as.
+    /// How many keys and values could not be decoded as the type of `--key-as` or `--value-as`.
     long misfits() {
         return misfits;
     }
 
-    /// Whether numbers that look as if they named a schema were left as bytes, because the registry is off limits.
+    /// Whether keys or values that seem to start with a schema id were left undecoded, because the registry denied
+    /// access.
     boolean isDeniedSchemas() {
         return isDeniedSchemas;
     }
@@ -133,8 +134,8 @@ final class RowMaker {
         return fields.read(json, 0, json.length, types.ofLast(decoder), cells);
     }
 
-    /// A registry that does not answer ends the query, because its result would miss records. But a 64-bit number or
-    /// a UUID can begin like a schema's id, and whoever may read the topic needs no further permission for those.
+    /// Fails the query if a schema lookup has failed, because the result would miss records. Denied lookups are
+    /// tolerated for 8 or 16 bytes: a long or a UUID can start like a schema id, and needs no registry permission.
     private Decoded answered(Decoded decoded, int length) {
         if (!(decoded instanceof Decoded.Unanswered silence)) return decoded;
         boolean isDenied = silence.why().status() == 401 || silence.why().status() == 403;

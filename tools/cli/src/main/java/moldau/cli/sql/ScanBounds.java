@@ -10,7 +10,7 @@ import moldau.registry.record.CsvColumns;
 /// The partitions, offsets and times outside of which a query needs no record of a topic. The bounds may be wider than
 /// the query's conditions, because DuckDB still applies those.
 final class ScanBounds {
-    /// These look like columns to the parser.
+    /// Clock keywords. The parser reports them as column references, but they are constant within a query.
     private static final Set<String> CLOCKS = Set.of("current_date", "current_timestamp");
     private static final Set<String> CONSTANT_CLASSES = Set.of("", "CONSTANT", "CAST", "TYPE", "FUNCTION");
 

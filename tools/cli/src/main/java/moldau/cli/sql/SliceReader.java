@@ -19,10 +19,10 @@ final class SliceReader implements AutoCloseable {
     /// Rows are handed over early once their texts are this large, because the size of a compressed batch says little
     /// about that of its values.
     private static final int TEXT_BYTES_MAX = 2 << 20;
-    /// Enough to make a poll cheap, also if each record is a batch.
+    /// The batches per poll. This amortizes the cost of a poll even if each batch holds only one record.
     private static final int BATCHES_MAX = 256;
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final Queue<Slice> slices;
     private final RowMaker maker;
@@ -51,7 +51,8 @@ final class SliceReader implements AutoCloseable {
 
     /// @return the next rows; empty once there are no more
     List<Object[]> next() {
-        // Lists that were kept would end up side by side, and the threads would contend for the collector's card table.
+        // Allocate a new list each time. Reused lists would end up adjacent in memory, and the threads would contend
+        // for the garbage collector's card table.
         var rows = new ArrayList<Object[]>(ROWS_MAX);
         long bytes = 0;
         while (rows.size() < ROWS_MAX && bytes < TEXT_BYTES_MAX) {
@@ -78,9 +79,9 @@ final class SliceReader implements AutoCloseable {
             }
             if (position != reached) {
                 reached = position;
-                deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
+                deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
             } else if (System.nanoTime() - deadlineNanos > 0) {
-                throw LockedDatabase.failure(slice.partition() + " has returned nothing for " + PATIENCE.toSeconds()
+                throw LockedDatabase.failure(slice.partition() + " has returned nothing for " + TIMEOUT.toSeconds()
                         + " s at offset " + position + ". " + consumer.waitingFor());
             }
             poll();
@@ -97,8 +98,8 @@ final class SliceReader implements AutoCloseable {
         }
     }
 
-    /// Retention may overtake a query of a busy topic. A log that has lost its end, however, now has other records
-    /// under the same offsets.
+    /// Skips records that retention deleted during the query. Fails if the log's end was truncated instead, because
+    /// those offsets may now hold other records.
     private void passDeleted() {
         long position = consumer.position(slice.partition());
         long first = consumer.beginningOffsets(List.of(slice.partition())).get(slice.partition());
@@ -138,7 +139,7 @@ final class SliceReader implements AutoCloseable {
         return maker.isDeniedSchemas();
     }
 
-    /// How many of the records had a value without fields, where fields were wanted.
+    /// How many record values could not be read as objects, although the query uses their fields.
     long unstructured() {
         return maker.unstructured();
     }

@@ -16,7 +16,7 @@ sealed interface SqlType permits ColumnType, SqlType.Decimal, SqlType.ListOf, Sq
         return DuckDBColumnType.VARCHAR;
     }
 
-    /// The expression that makes a value of this type of its carrier.
+    /// Returns the SQL expression that converts a column from its [#carrier] type to this type.
     default String converted(String carrier) {
         return "from_json_strict(" + carrier + ", " + LockedDatabase.literal(PlainJson.write(sql())) + ")";
     }
@@ -26,7 +26,7 @@ sealed interface SqlType permits ColumnType, SqlType.Decimal, SqlType.ListOf, Sq
         return this instanceof StructType || this instanceof ListOf || this instanceof MapOf;
     }
 
-    /// How many single values it consists of.
+    /// Returns the number of scalar leaves in this type.
     default int size() {
         return switch (this) {
             case ListOf list -> list.element.size();

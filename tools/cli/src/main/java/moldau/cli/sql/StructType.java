@@ -39,7 +39,7 @@ final class StructType implements SqlType {
         return fields;
     }
 
-    /// By their names in the record.
+    /// Returns the struct's members, keyed by their field names in the record.
     Map<String, Member> members() {
         return members;
     }
@@ -49,7 +49,7 @@ final class StructType implements SqlType {
         return Math.max(1, size);
     }
 
-    /// Parquet has no struct without fields.
+    /// An empty struct is declared as JSON, because Parquet has no struct without fields.
     @Override
     public String sql() {
         if (fields.isEmpty()) return ColumnType.JSON.sql();

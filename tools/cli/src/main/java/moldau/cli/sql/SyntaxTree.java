@@ -102,7 +102,7 @@ record SyntaxTree(Map<?, ?> parts) {
         return uses.allMatch(use -> shown.stream().anyMatch(each -> each.parts == use.parts));
     }
 
-    /// A column gets underscores at its end if its name is taken.
+    /// Strips the trailing underscores that are appended to a column's name to make it unique.
     private static String bare(String name) {
         return name.replaceFirst("_+$", "");
     }

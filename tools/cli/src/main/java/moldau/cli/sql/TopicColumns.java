@@ -10,11 +10,10 @@ import moldau.registry.format.DataType;
 import moldau.registry.record.CsvColumns;
 import tools.jackson.core.JsonParser;
 
-/// The fields that the values of a topic are known to have. Its schema or a sample gives the first idea of them.
-/// Readers widen it whenever a record does not fit, and the query is then run again, so no value is ever dropped.
-/// For any thread.
+/// The known fields of a topic's values, initially taken from its schema or a sample. Readers widen the types whenever
+/// a record does not fit, and the query is then run again, so no value is dropped. Thread-safe.
 final class TopicColumns {
-    /// Values whose names are data, such as maps by user id, have fields without end.
+    /// Limits the columns, because objects that use data as keys, such as maps by user id, have unbounded field names.
     static final int FIELDS_MAX = 1_000;
 
     /// The parts that every record has, in the order of their columns.
@@ -49,7 +48,8 @@ final class TopicColumns {
         this(Own.KEY.type, Own.VALUE.type, Set.of());
     }
 
-    /// @param key the type of the column of whole keys; so is `value`
+    /// @param key the type of the column `_key`
+    /// @param value the type of the column `_value`
     /// @param inferred the fields whose types come from their values, whatever a schema says
     TopicColumns(ColumnType key, ColumnType value, Set<String> inferred) {
         this.inferred = inferred;
@@ -69,20 +69,20 @@ final class TopicColumns {
         }
     }
 
-    /// As [#declare], in place of what the records have shown so far.
+    /// Discards the fields inferred so far, and declares those of this schema.
     synchronized void startOver(DataType value) {
         fields.clear();
         declare(value);
     }
 
-    /// What counts of a record's schema for one of its fields.
+    /// Returns a field's type in the record's schema, or `ANY` if its type is to be inferred from the values.
     DataType declaredType(DataType record, String field) {
         return inferred.contains(field) ? DataType.Simple.ANY : record.field(field);
     }
 
-    /// Makes room for a value that has no column, or did not fit it.
+    /// Adds a column for a new field, or widens its type so that this value fits.
     ///
-    /// @param value is at the value's start
+    /// @param value a parser positioned at the start of the value
     synchronized void widen(String field, JsonParser value, DataType itsType) {
         if (makeRoomFor(field)) put(field, TypeWidening.toHold(fields.get(field), value, itsType));
     }
@@ -110,7 +110,7 @@ final class TopicColumns {
         return type.contains(ColumnType.UNKNOWN::equals) || type.isNested() && !type.equals(declared.get(field));
     }
 
-    /// The columns as they are known now. From here on, [#hasWidened] tells whether they were too narrow.
+    /// Returns a snapshot of the columns, and resets [#hasWidened], which then tells whether the snapshot is outdated.
     synchronized List<Column> fix() {
         hasWidened = false;
         var columns = new ArrayList<Column>();
@@ -127,7 +127,7 @@ final class TopicColumns {
         return hasWidened;
     }
 
-    /// Whether there are more fields than columns.
+    /// Whether some fields have no column, because [#FIELDS_MAX] was reached.
     synchronized boolean isCut() {
         return isCut;
     }

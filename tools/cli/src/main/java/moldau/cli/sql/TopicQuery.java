@@ -16,10 +16,10 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Spelling;
 
-/// One query: finds the topics that it names, and runs it until their columns have held all that was read. The result
-/// is left in a table, so that a query that fails has printed nothing.
+/// Runs one query over the topics that it names, and repeats it until no record has required a wider column type. The
+/// result is stored in a table, so that a failing query prints nothing.
 final class TopicQuery {
-    /// No topic can have this name.
+    /// The name of the result table. It contains a space, so it cannot collide with a topic.
     static final String RESULT = "\"the result\"";
     private static final int RUNS_MAX = 7;
     private static final String UNKNOWN_COLUMN = "Referenced column";
@@ -33,7 +33,7 @@ final class TopicQuery {
     private final FieldUse.Kind ofResult;
     /// By topic, the fields that a schema declares as text, and that the query needs as times or numbers.
     private final Map<String, Set<String>> inferred = new HashMap<>();
-    /// The topics whose fields are learned from all their records, because the sample lacks one.
+    /// The topics whose fields are inferred from a full scan, because the sample may lack a field that the query uses.
     private final Set<String> surveyed = new HashSet<>();
     private SyntaxTree query;
     private List<FieldUse> uses;
@@ -81,9 +81,9 @@ final class TopicQuery {
         throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
     }
 
-    /// Looks for the next reason why a right query may not fit its columns.
+    /// After a type error, changes how the column types are found, in case the query is right and the types are not.
     ///
-    /// @return false if there is none left
+    /// @return false if there is nothing left to try
     private boolean reconsider(List<TopicTable> tables, String error) {
         for (TopicTable table : tables) {
             Set<String> texts = table.fieldsIn(query).filter(table.columns::isDeclaredText)

@@ -28,7 +28,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     private final Function<List<Column>, RowMaker> makers;
     private final Queue<SliceReader> readers = new ConcurrentLinkedQueue<>();
     private final Set<Column> used = ConcurrentHashMap.newKeySet();
-    /// DuckDB keeps only the text of an exception.
+    /// The first exception of a reader. It is saved here, because DuckDB passes on only an exception's message.
     private volatile RuntimeException failure;
 
     /// One of DuckDB's threads in one scan.
@@ -37,7 +37,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         private SliceReader reader;
     }
 
-    /// @param makers gives one thread its maker of rows with these columns
+    /// @param makers creates each thread's [RowMaker] for the requested columns
     TopicScan(TopicSource source, List<Column> columns, List<Slice> slices, int threads,
             Function<List<Column>, RowMaker> makers) {
         this.source = source;

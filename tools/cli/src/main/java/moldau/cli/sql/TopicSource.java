@@ -21,7 +21,7 @@ import moldau.wire.message.MetadataResponse;
 final class TopicSource {
     private static final byte READ_COMMITTED = 1;
 
-    /// Offsets of one partition, without `to`.
+    /// An offset range of one partition; `to` is exclusive.
     record Slice(TopicPartition partition, long from, long to) {
         long size() {
             return to - from;
@@ -58,7 +58,8 @@ final class TopicSource {
         Admin admin = cluster.admin();
         var latest = new TreeMap<TopicPartition, Long>();
         for (TopicPartition each : admin.partitions(topic)) latest.put(each, Admin.LATEST);
-        // These are asked for first, so that records that come meanwhile do not seem to be undecided.
+        // Read the high watermarks before the last stable offsets, so that records produced in between do not appear to
+        // be held back by an open transaction.
         Map<TopicPartition, Admin.Position> written = admin.offsets(latest);
         Map<TopicPartition, Admin.Position> ends = admin.offsets(latest, READ_COMMITTED);
         var slices = new ArrayList<Slice>();
@@ -99,7 +100,7 @@ final class TopicSource {
         return registry.get();
     }
 
-    /// For one thread.
+    /// Creates a decoder for the topic. Each thread needs its own.
     RecordDecoder decoder(String topic) {
         return new RecordDecoder(registry()).readAs(choices.key(topic), choices.value(topic));
     }

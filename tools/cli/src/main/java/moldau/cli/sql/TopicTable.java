@@ -33,7 +33,7 @@ final class TopicTable {
     private final List<Slice> slices;
     private final List<Slice> undecided;
     private final RecordTypes types;
-    /// The name in SQL of each column that was declared last.
+    /// The SQL name of each column in the most recently created view.
     private final Map<Column, String> names = new LinkedHashMap<>();
     private ColumnViews views;
 
@@ -67,7 +67,7 @@ final class TopicTable {
         whole.stream().limit(SAMPLE_PARTITIONS).filter(each -> !sample.contains(each)).forEach(each -> sample.add(
                 new Slice(each.partition(), Math.max(each.from(), each.to() - SAMPLE_OFFSETS), each.to())));
         if (sample.isEmpty()) return;
-        // The first few records need a parser. Most of the others then fit the columns, which is quick to see.
+        // Infer the columns from a few records first, so that most of the sample can then take the fast path.
         Slice first = sample.element();
         learn(List.of(new Slice(first.partition(), first.from(), Math.min(first.to(), first.from() + FIRST_OFFSETS))));
         learn(sample);
@@ -78,7 +78,7 @@ final class TopicTable {
         learn(slices);
     }
 
-    /// The fields that the query names, of those that were declared last.
+    /// Returns the fields of the current view that the query mentions.
     Stream<String> fieldsIn(SyntaxTree query) {
         return names.keySet().stream().filter(each -> each.own() == null && query.mentions(names.get(each)))
                 .map(Column::name);
@@ -90,7 +90,7 @@ final class TopicTable {
         var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), types);
         try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
             while (!reader.next().isEmpty()) {
-                // The fields are noted while the rows are made.
+                // The rows are discarded. Reading them records their fields as a side effect.
             }
         }
     }

@@ -13,13 +13,13 @@ import moldau.registry.format.DataType;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-/// Finds the narrowest type that holds more: the values of another type, or one more value.
+/// Widens an SQL type just enough to also hold another type's values, or one more value.
 final class TypeWidening {
     /// What is nested more deeply stays JSON.
     static final int DEPTH_MAX = 24;
-    /// Objects with more names than this use them as data, as a map by user id does.
+    /// An object with more fields than this probably uses data as keys, such as user ids, and may become a map.
     private static final int STRUCT_FIELDS_MAX = 200;
-    /// DuckDB holds a vector for each single value of a column, so a larger struct stays JSON.
+    /// The most scalar leaves in a struct. DuckDB allocates a vector for each, so a larger struct stays JSON.
     static final int STRUCT_SIZE_MAX = 2_000;
 
     private TypeWidening() {}
@@ -32,7 +32,7 @@ final class TypeWidening {
 
     private static SqlType toHold(SqlType known, JsonParser parser, DataType declared, int depth) {
         JsonToken token = parser.currentToken();
-        // A record that contains itself would otherwise grow by one level at each null.
+        // A null does not expand the declared type, or a recursive record type would grow by one level at each null.
         boolean isMissingRecord = token == JsonToken.VALUE_NULL && depth > 0
                 && declared.branches().stream().anyMatch(DataType.Fields.class::isInstance);
         SqlType type = known == ColumnType.UNKNOWN && !isMissingRecord ? DeclaredTypes.of(declared) : known;
@@ -75,7 +75,7 @@ final class TypeWidening {
         }
         if (fields.equals(known.fields())) return known;
         if (hasUndeclared && fields.size() > STRUCT_FIELDS_MAX) {
-            // A wide record whose fields have different types is still a record.
+            // An object with many fields becomes a map only if its values have a common type.
             SqlType element = union(fields.values());
             boolean isMixed = element == ColumnType.ANY_JSON || element == ColumnType.TEXT_AND_NUMBERS;
             if (!isMixed) return new MapOf(element);
@@ -113,7 +113,7 @@ final class TypeWidening {
         return types.stream().reduce(ColumnType.UNKNOWN, TypeWidening::union);
     }
 
-    /// The type for the values of both. A single value can still prove it too narrow, as a long can for a double.
+    /// Returns a common type of both. Single values may still not fit, such as a long that a double would round.
     static SqlType union(SqlType one, SqlType other) {
         if (other == ColumnType.UNKNOWN || one.equals(other)) return one;
         if (one == ColumnType.UNKNOWN) return other;
@@ -128,7 +128,7 @@ final class TypeWidening {
         return first.isTime() && second.isTime() ? later(first, second) : later(asText(first), asText(second));
     }
 
-    /// Among times and among texts, a later constant holds the values of the earlier ones.
+    /// Returns the wider of two time types or two text types. [ColumnType] declares each kind from narrow to wide.
     private static ColumnType later(ColumnType one, ColumnType other) {
         return one.compareTo(other) > 0 ? one : other;
     }

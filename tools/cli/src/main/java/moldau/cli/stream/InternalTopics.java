@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// Tells by their names which topics an application has made for itself.
+/// Recognizes the internal topics of a Streams application by their names.
 public final class InternalTopics {
     static final String CHANGELOG = "-changelog";
     private static final String REPARTITION = "-repartition";
-    /// Between the two sides of a join by foreign key; a name of the program's may stand in the middle.
+    /// The suffixes of a foreign-key join's internal topics, which may follow a user-defined join name.
     private static final List<String> FOREIGN_KEYS =
             List.of("-subscription-registration-topic", "-subscription-response-topic");
 
     private InternalTopics() {}
 
-    /// An application `a` does not have the topics of `a-b`.
+    /// Returns the internal topics of application `id`. For application `a`, it excludes those of application `a-b`.
     ///
-    /// @param groups the ids of all that may be applications
+    /// @param groups the ids of all groups that may be Streams applications
     public static SortedSet<String> of(String id, Collection<String> groups, Collection<String> topics) {
         SortedSet<String> own = new TreeSet<>();
         for (String topic : topics) {

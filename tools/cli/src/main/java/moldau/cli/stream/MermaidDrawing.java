@@ -5,10 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import moldau.base.Printable;
 
-/// Draws a topology in the notation of Mermaid, which many pages show as a picture.
+/// Prints a topology as a Mermaid flowchart.
 final class MermaidDrawing {
     private final PrintStream out;
-    /// Names of shapes, by what they stand for.
+    /// The Mermaid node id of each processor node, topic and store.
     private final Map<String, String> shapes = new LinkedHashMap<>();
 
     MermaidDrawing(PrintStream out) {

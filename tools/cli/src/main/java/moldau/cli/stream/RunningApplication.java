@@ -17,15 +17,15 @@ import moldau.streams.engine.group.Census;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// What a cluster knows of an application: its group, and the topics it has for itself.
+/// A Streams application as the cluster sees it: its group and its internal topics.
 ///
-/// @param state of the group, such as `Stable`
-/// @param census of its instances; without any while a classic group is not stable
-/// @param topics for itself, by their names in the cluster
+/// @param state the group's state, such as `Stable`
+/// @param census the instances and their tasks; empty while a classic group is not stable
+/// @param topics the full names of the internal topics
 record RunningApplication(String id, String state, Census census, SortedSet<String> topics) {
     private static final String STREAMS = "streams";
 
-    /// Applications that run or have left topics of their own, by their ids.
+    /// Returns the applications that are running or still have internal topics, sorted by id.
     static List<RunningApplication> all(ClusterClients cluster) {
         Map<String, String> groups = groups(cluster);
         List<String> topics = topics(cluster);
@@ -64,7 +64,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
         return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
     }
 
-    /// @return null if the group is of other consumers
+    /// Describes a group as a Streams application, or returns null if it is an ordinary consumer group.
     private static RunningApplication of(
             Groups admin, String id, Map<String, String> groups, List<String> topics) {
         SortedSet<String> own = InternalTopics.of(id, groups.keySet(), topics);
@@ -93,7 +93,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
         return stores;
     }
 
-    /// Topics between its sub-topologies, as its program names them.
+    /// Returns the repartition and foreign-key join topics, without the application id prefix.
     SortedSet<String> between() {
         SortedSet<String> between = new TreeSet<>();
         for (String each : topics) if (!each.endsWith(InternalTopics.CHANGELOG)) between.add(withoutId(each, ""));
@@ -117,8 +117,7 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
 
     record SubTopology(int tasks, SortedSet<String> topics) {}
 
-    /// What can be seen of its program from outside: what each sub-topology reads, and how many tasks share
-    /// that.
+    /// Returns an outline of the topology from the group's assignment: each sub-topology's input topics and tasks.
     TopologyText drawn() {
         List<TopologyText.Part> parts = new ArrayList<>();
         subTopologies().forEach((id, each) -> {

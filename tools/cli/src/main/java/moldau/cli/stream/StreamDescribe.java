@@ -58,7 +58,7 @@ final class StreamDescribe {
         }
     }
 
-    /// Tasks that cannot run before their stores are what their changelogs say.
+    /// Prints the progress of the tasks that are still restoring their state stores from changelogs.
     private static void filling(Terminal terminal, List<TaskRow> tasks) {
         List<TaskRow> waiting = tasks.stream().filter(each -> each.filling() != null).toList();
         if (waiting.isEmpty()) return;

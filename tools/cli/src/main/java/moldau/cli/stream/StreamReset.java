@@ -14,8 +14,7 @@ import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 
-/// `moldau stream reset NAME`: has an application begin anew. Its own topics are deleted, and its input is
-/// read from the first record again.
+/// `moldau stream reset NAME`: deletes an application's internal topics, and resets its inputs to the earliest offsets.
 final class StreamReset {
     private static final String USAGE = "moldau stream reset NAME [--yes]";
 

@@ -8,7 +8,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 
-/// `moldau stream topology`: draws a program, and tells what its next version would lose.
+/// `moldau stream topology`: draws a topology, or compares two and reports the state that an upgrade would lose.
 final class StreamTopology {
     private static final String USAGE = "moldau stream topology NAME|FILE [FILE]";
 
@@ -26,13 +26,13 @@ final class StreamTopology {
         TopologyText next = named.size() < 2 ? null : TopologyText.of(Path.of(named.get(1)));
         if (isFile(named.getFirst())) {
             TopologyText one = TopologyText.of(Path.of(named.getFirst()));
-            if (next != null) return told(terminal, TopologyChange.between(one, next));
+            if (next != null) return report(terminal, TopologyChange.between(one, next));
             draw(terminal, given, one);
             return Exit.OK;
         }
         return Session.run(terminal, given, null, cluster -> {
             RunningApplication running = RunningApplication.named(cluster, named.getFirst());
-            if (next != null) return told(terminal, TopologyChange.between(running, next));
+            if (next != null) return report(terminal, TopologyChange.between(running, next));
             draw(terminal, given, running.drawn());
             if (given.has("--mermaid")) return Exit.OK;
             if (running.census().processes().isEmpty()) terminal.out().println("no instance is running");
@@ -52,7 +52,7 @@ final class StreamTopology {
         return word.contains("/") || Files.isRegularFile(Path.of(word));
     }
 
-    private static int told(Terminal terminal, TopologyChange change) {
+    private static int report(Terminal terminal, TopologyChange change) {
         for (String each : change.lines()) terminal.out().println(each);
         return change.loses() ? Exit.FAILED : Exit.OK;
     }

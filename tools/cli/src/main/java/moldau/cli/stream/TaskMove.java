@@ -14,10 +14,10 @@ import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.MoveNote;
 import moldau.streams.processor.TaskId;
 
-/// A task whose state is on its way to the instance that is to run it.
+/// A task whose state is being copied to the instance that will run it.
 ///
-/// @param from who runs it meanwhile; null if nobody does
-/// @param filling null if that instance has not said how far it is
+/// @param from the instance that runs the task meanwhile; null if none does
+/// @param filling the progress of the copy; null if the new instance has not reported any
 record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling filling) {
     static List<TaskMove> of(ClusterClients cluster, RunningApplication application) {
         Map<TaskId, Filling> noted = noted(cluster, application.id());
@@ -50,12 +50,12 @@ record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling fil
             });
             return noted;
         } catch (Refused _) {
-            // One who may not see that group is told what moves, and that the rest is unknown.
+            // Without permission to read the group that holds the progress, the moves are shown with unknown progress.
             return new HashMap<>();
         }
     }
 
-    /// Whether it has not begun: only `max.warmup.replicas` move at a time.
+    /// Whether the move has not started yet. Only `max.warmup.replicas` tasks move at a time.
     boolean isQueued() {
         return !to.standby().contains(task) && !to.active().containsKey(task);
     }
@@ -66,7 +66,7 @@ record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling fil
         return String.format(Locale.ROOT, "%,d of %,d records", filling.left(), filling.all());
     }
 
-    /// @param ms as in [Filling#leftMs]
+    /// Formats the remaining time from [Filling#leftMs], which may be unknown.
     static String time(long ms) {
         if (ms == Filling.UNKNOWN) return "unknown";
         long seconds = Math.ceilDiv(ms, 1_000);

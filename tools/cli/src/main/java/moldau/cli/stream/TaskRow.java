@@ -14,10 +14,10 @@ import moldau.streams.engine.group.Census;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.processor.TaskId;
 
-/// A task, who runs it, who keeps a copy of its state, and how far it is in what it reads.
+/// A Streams task with its active instance, its standby replicas and its input offsets.
 ///
-/// @param copies instances that keep its state up
-/// @param filling how far its stores are before it can run; null if it runs
+/// @param copies the instances that have a standby replica
+/// @param filling the progress of state restoration; null if the task is running
 record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, List<GroupRow> inputs,
         Filling filling) {
     static List<TaskRow> of(ClusterClients cluster, RunningApplication application) {
@@ -39,7 +39,7 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
                 .findFirst().orElse(null);
     }
 
-    /// Everything the application reads.
+    /// Returns the offsets and lag of each partition that the application reads.
     static Map<TopicPartition, GroupRow> inputs(ClusterClients cluster, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = new TreeMap<>();
         for (GroupRow each : GroupRow.of(cluster, cluster.admin().groups().describe(application.id()))) {
@@ -51,7 +51,7 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
         return inputs;
     }
 
-    /// Records still to come, in all.
+    /// Returns the total lag of these partitions.
     static long lag(Collection<GroupRow> inputs) {
         long lag = 0;
         for (GroupRow each : inputs) lag += Math.max(0, each.lag());

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/// What the next version of a program does to the state of the one before.
+/// The effect of a topology upgrade on the existing state stores and internal topics.
 ///
-/// @param loses whether something that was kept is not used any more
+/// @param loses whether a store or topic is abandoned, or a store gets different input topics
 record TopologyChange(boolean loses, List<String> lines) {
-    /// Of two programs.
+    /// Compares two topology descriptions.
     static TopologyChange between(TopologyText before, TopologyText after) {
         List<String> refilled = new ArrayList<>();
         SortedSet<String> kept = new TreeSet<>(before.stores());
@@ -24,7 +24,7 @@ record TopologyChange(boolean loses, List<String> lines) {
         return of("<application.id>", before.stores(), before.between(), after, refilled);
     }
 
-    /// Of an application that runs and its next program.
+    /// Compares a deployed application with the description of its new topology.
     static TopologyChange between(RunningApplication before, TopologyText after) {
         return of(before.id(), before.stores(), before.between(), after, List.of());
     }

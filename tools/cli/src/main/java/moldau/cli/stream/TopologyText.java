@@ -30,7 +30,7 @@ record TopologyText(List<Part> parts) {
     ///
     /// @param nodes by name, in the order of the text
     record Part(int id, boolean isGlobal, Map<String, Node> nodes) {
-        /// Nodes that no other of them leads to.
+        /// Returns the nodes that have no predecessor in this sub-topology.
         List<Node> first() {
             SortedSet<String> led = new TreeSet<>();
             for (Node each : nodes.values()) led.addAll(each.below());
@@ -38,8 +38,10 @@ record TopologyText(List<Part> parts) {
         }
     }
 
-    /// @param names of the topics of a source or sink, or the stores of a processor; a pattern stands for
-    ///     itself
+    /// A source, processor or sink node.
+    ///
+    /// @param names the topics of a source or sink, or the stores of a processor. A topic pattern is kept as text.
+    /// @param below the names of the downstream nodes
     record Node(Kind kind, String name, List<String> names, List<String> below) {}
 
     static TopologyText of(Path file) {
@@ -50,7 +52,7 @@ record TopologyText(List<Part> parts) {
         }
     }
 
-    /// @param from where the text comes from, for complaints
+    /// @param from names the text's origin in error messages
     static TopologyText of(String text, String from) {
         List<Part> parts = new ArrayList<>();
         Node last = null;
@@ -90,7 +92,7 @@ record TopologyText(List<Part> parts) {
         return stores;
     }
 
-    /// Topics that the library makes to get from one sub-topology to another.
+    /// Returns the internal topics that connect sub-topologies, such as repartition topics.
     SortedSet<String> between() {
         SortedSet<String> between = new TreeSet<>();
         for (Part each : parts) {

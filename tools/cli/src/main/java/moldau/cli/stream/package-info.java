@@ -1,2 +1,2 @@
-/// `moldau stream`: applications that transform streams, ours and those of Kafka Streams.
+/// `moldau stream`: inspects and resets Streams applications, whether they use Moldau's library or Kafka Streams.
 package moldau.cli.stream;

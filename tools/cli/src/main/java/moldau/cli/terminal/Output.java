@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 
-/// Standard output of a command, which ends with it: [java.io.PrintStream] keeps failures to itself, and a
-/// command would go on for a reader that has gone (`| head`) or call it success that a disk was full.
+/// Standard output that ends the process when a write fails. [java.io.PrintStream] swallows errors, so a command would
+/// keep running after its pipe is closed (`| head`), or report success on a full disk.
 ///
-/// The process ends on the spot, as others do of SIGPIPE: what was read and not printed must not be
-/// committed on the way out. A node goes on without its output.
+/// The process ends immediately, as on SIGPIPE, so that no offsets are committed for records that were not printed. A
+/// node keeps running without its output.
 public final class Output extends OutputStream {
-    /// What a shell says of a process that SIGPIPE ended.
+    /// The exit status that a shell reports for a process killed by SIGPIPE.
     private static final int READER_GONE = 128 + 13;
 
     private static volatile boolean isOfNode;
@@ -25,12 +25,12 @@ public final class Output extends OutputStream {
         isUsed = true;
     }
 
-    /// For commands that wait for something to print: ends this process if nobody would read it.
+    /// Ends the process if the reader of standard output has closed it. Commands call this while they wait for records.
     public static void endIfUnread() {
         if (isUsed && OutputReader.isGone()) ProcessEnd.with(READER_GONE);
     }
 
-    /// This process is a node, which nobody needs to read.
+    /// Marks this process as a node, which keeps running if writes to standard output fail.
     public static void ofNode() {
         isOfNode = true;
     }
@@ -56,7 +56,7 @@ public final class Output extends OutputStream {
         try (var err = new FileOutputStream(FileDescriptor.err)) {
             err.write((failure.text() + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            // Then the exit code alone tells it.
+            // Standard error has failed too, so only the exit code reports the problem.
         }
         ProcessEnd.with(Exit.FAILED);
     }

@@ -7,8 +7,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 
-/// Whether anybody reads standard output: `poll(2)` tells it without writing, which a command that waits for
-/// records has nothing of. Otherwise `consume | head -1` would stay until the next record comes.
+/// Detects with `poll(2)` that the reader of standard output has closed it, without having to write. Otherwise `consume
+/// | head -1` would keep running until the next record arrives.
 ///
 /// ```
 ///   struct pollfd { int fd; short events; short revents; }
@@ -36,7 +36,7 @@ final class OutputReader {
         }
     }
 
-    /// Made when first needed: most commands never wait.
+    /// Links `poll` lazily, because most commands never need it.
     private static final class Call {
         static final MethodHandle POLL = Linker.nativeLinker().downcallHandle(
                 Linker.nativeLinker().defaultLookup().findOrThrow("poll"),

@@ -7,7 +7,7 @@ public final class ProcessEnd {
 
     private ProcessEnd() {}
 
-    /// For a command whose hooks only delete its temporary files.
+    /// Lets shutdown hooks run at exit. Use this only in commands whose hooks just delete temporary files.
     public static void runHooks() {
         runsHooks = true;
     }

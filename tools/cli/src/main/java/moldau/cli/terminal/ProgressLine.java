@@ -3,29 +3,29 @@ package moldau.cli.terminal;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/// How far long work is, on one line of a terminal that is gone when it is done. Who reads a file or a pipe instead
-/// is told nothing, and neither is who waits less than a second.
+/// A one-line progress bar on standard error, which is erased when the work ends. It appears only on a terminal, and
+/// only after one second.
 public final class ProgressLine implements AutoCloseable {
     private static final int WIDTH = 24;
     private static final long FIRST_NANOS = 1_000_000_000L;
     private static final long STEP_NANOS = 200_000_000L;
     static final String CLEAR = "\r\u001b[K";
 
-    /// Null where no person reads it.
+    /// The stream to draw on; null if standard error is not a terminal or the total is unknown.
     private final PrintStream err;
     private final long total;
     private final long beganNanos = System.nanoTime();
     private long drawnNanos;
     private boolean isDrawn;
 
-    /// @param bytes to be done in all; 0 if that is not known
+    /// @param bytes the total amount of work; 0 if it is unknown
     public ProgressLine(Terminal terminal, long bytes) {
         this.err = terminal.errIsPerson() && bytes > 0 ? terminal.err() : null;
         this.total = bytes;
         this.drawnNanos = beganNanos + FIRST_NANOS - STEP_NANOS;
     }
 
-    /// Callable as often as one likes.
+    /// Reports the bytes done so far. Redrawing is rate-limited, so frequent calls are cheap.
     public void at(long done) {
         if (err == null) return;
         long now = System.nanoTime();
@@ -43,7 +43,7 @@ public final class ProgressLine implements AutoCloseable {
                 (int) (done * 100.0 / total), size(done), size(total), left);
     }
 
-    /// In steps of a thousand.
+    /// Formats a byte count in decimal units, such as `1.5 MB`.
     public static String size(long bytes) {
         if (bytes < 1_000) return bytes + " B";
         int step = Math.min(5, (int) Math.log10(bytes) / 3);
@@ -56,7 +56,7 @@ public final class ProgressLine implements AutoCloseable {
         clear();
     }
 
-    /// Takes the line away, for another one.
+    /// Erases the progress bar, so that other output can use the line.
     public void clear() {
         if (!isDrawn) return;
         err.print(CLEAR);

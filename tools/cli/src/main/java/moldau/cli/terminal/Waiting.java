@@ -3,13 +3,13 @@ package moldau.cli.terminal;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/// Says what a command waits for once it has waited for a while: clients try again and again in silence, and
-/// people would look for the fault at the wrong end.
+/// Prints why a command is blocked once it has waited a few seconds. Clients retry silently, so users would otherwise
+/// look for the cause in the wrong place.
 public final class Waiting implements AutoCloseable {
-    private static final Duration LOOK = Duration.ofSeconds(1);
-    /// Elections and restarts are over by then.
-    private static final int QUIET_LOOKS = 4;
-    private static final int LOOKS_UNTIL_SAID_AGAIN = 30;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    /// The number of one-second checks before the first message. Elections and restarts usually take less time.
+    private static final int QUIET_CHECKS = 4;
+    private static final int CHECKS_PER_MESSAGE = 30;
 
     private final Thread thread;
 
@@ -17,21 +17,21 @@ public final class Waiting implements AutoCloseable {
         this.thread = thread;
     }
 
-    /// @param reason empty while nothing is wrong
+    /// Starts a thread that polls `reason`, which returns an empty string while the command is not blocked.
     public static Waiting tell(Terminal terminal, Supplier<String> reason) {
-        // There may be a line of progress.
+        // On a terminal, erase any progress bar before the message.
         String begin = (terminal.errIsPerson() ? ProgressLine.CLEAR : "") + "% still waiting: ";
         return new Waiting(Thread.ofVirtual().start(() -> {
-            int looks = 0;
+            int checks = 0;
             while (true) {
                 try {
-                    Thread.sleep(LOOK);
+                    Thread.sleep(CHECK_INTERVAL);
                 } catch (InterruptedException over) {
                     return;
                 }
                 String why = reason.get();
-                looks = why.isEmpty() ? 0 : looks + 1;
-                if (looks % LOOKS_UNTIL_SAID_AGAIN == QUIET_LOOKS) terminal.err().println(begin + why);
+                checks = why.isEmpty() ? 0 : checks + 1;
+                if (checks % CHECKS_PER_MESSAGE == QUIET_CHECKS) terminal.err().println(begin + why);
             }
         }));
     }

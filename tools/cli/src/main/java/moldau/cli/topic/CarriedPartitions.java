@@ -6,9 +6,10 @@ import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.replay.DeadLetter;
 
-/// Checks the partition numbers that records bring from another topic. They can put one key into two partitions.
+/// Checks the partition numbers of records exported from another topic. Reusing them can put a key into another
+/// partition than producers do.
 ///
-/// @param count gives the number of partitions of the topic that is written to
+/// @param count gives the target topic's number of partitions
 /// @param notices prints the first notice of each kind, given the kind and the text
 record CarriedPartitions(IntSupplier count, BiConsumer<String, String> notices) {
     Event checked(Event event, long line) {

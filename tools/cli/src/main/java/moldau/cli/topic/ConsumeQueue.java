@@ -18,11 +18,11 @@ import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.wire.Errors;
 
-/// `moldau consume TOPIC... --share GROUP`: works a queue off by printing it.
+/// `moldau consume TOPIC... --share GROUP`: prints and acknowledges records as a member of a share group.
 final class ConsumeQueue {
     private ConsumeQueue() {}
 
-    /// What a share group decides itself is not taken.
+    /// Rejects options that do not apply to a share group, such as a partition, an offset or an isolation level.
     static void check(Arguments given, Wanted wanted, Span span) {
         given.exclude("--share", "--group", "--partition");
         if (wanted.pattern() != null) throw given.grammar().misused("a share group reads topics by name only");
@@ -37,7 +37,7 @@ final class ConsumeQueue {
         }
     }
 
-    /// @param fromBeginning for partitions with which the group has not begun
+    /// @param fromBeginning whether partitions in which the group has no start offset are read from the earliest one
     static void run(Terminal terminal, Arguments given, ClusterClients cluster, List<String> topics,
             boolean fromBeginning, Consumer<Received> print) {
         String group = given.get("--share", "");

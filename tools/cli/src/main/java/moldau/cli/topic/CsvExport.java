@@ -15,7 +15,7 @@ final class CsvExport {
 
     private final Terminal terminal;
     private final CsvColumns columns;
-    /// Null once the header is printed.
+    /// The records that are buffered to determine the columns; null once the header is printed.
     private List<RecordFields> held = new ArrayList<>();
     private long heldBytes;
     private boolean hasWarned;

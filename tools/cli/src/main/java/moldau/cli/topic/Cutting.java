@@ -12,8 +12,8 @@ import moldau.cli.options.Grammar;
 import moldau.client.Event;
 import moldau.wire.batch.Header;
 
-/// Cuts lines of input by a [Format]: what stands between its texts belongs to the fields. Only what an
-/// event can be given may be a field: `%k %v %p %d %h`.
+/// Parses input lines by a [Format], whose literal texts separate the fields. It allows only the fields that a producer
+/// can set: `%k %v %p %d %h`.
 final class Cutting {
     private final List<Format.Piece> pieces;
 
@@ -21,7 +21,7 @@ final class Cutting {
     /// @param key null if the format has none; so is the value
     record Parts(int partition, long timestampMs, byte[] key, byte[] value, List<Header> headers) {}
 
-    /// The line is not as the format says.
+    /// Thrown when a line does not match the format.
     static final class Misfit extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -30,7 +30,7 @@ final class Cutting {
         }
     }
 
-    /// @param grammar of the command it stands in
+    /// @param grammar the command's grammar, for reporting an invalid format
     Cutting(Format format, Grammar grammar) {
         pieces = format.pieces();
         var seen = new HashSet<Character>();
@@ -55,9 +55,11 @@ final class Cutting {
         return pieces.stream().anyMatch(each -> each.field() == field);
     }
 
-    /// @throws Misfit if it does not fit
+    /// Parses one line.
+    ///
+    /// @throws Misfit if the line does not match the format
     Parts of(byte[] line) {
-        // Each char is a byte here.
+        // ISO 8859-1 maps each byte to one char, so binary keys and values are preserved.
         String text = new String(line, StandardCharsets.ISO_8859_1) + "\n";
         int partition = Event.ANY;
         long timestampMs = Event.NOW;

@@ -18,10 +18,10 @@ import moldau.registry.record.RecordFields;
 import moldau.registry.record.Where;
 import moldau.registry.rest.RegistryClient;
 
-/// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. A search sees records decoded; they are
-/// printed so only if asked.
+/// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. The filter always sees decoded records, but
+/// they are printed in decoded form only on request.
 final class Decoding {
-    /// A topic of other bytes would have one for each record.
+    /// Limits the warnings about undecodable records, because a topic in another format would cause one per record.
     private static final int WARNINGS_MAX = 10;
 
     /// @param isKeyJson whether the key was decoded to an object or a list; so with `isValueJson`
@@ -35,7 +35,7 @@ final class Decoding {
     private final PrintStream err;
     private final boolean decodes;
     private final boolean isSearch;
-    /// Null where nothing is asked for.
+    /// Null if no option needs decoding.
     private final RecordDecoder decoder;
     /// Null unless fields are read, by a condition or for a table.
     private final LatestSchemas latest;
@@ -80,11 +80,11 @@ final class Decoding {
         boolean mayDecode = given.has("--where") || given.all("--output").contains("csv")
                 || !ReadAsOptions.of(given).equals(ReadAsOptions.NONE);
         if (!mayDecode) given.require(RegistryOption.NAME, "--decode");
-        // What a worker passes over no other would get.
+        // A share consumer would acknowledge the records that it filters out, so no other member would get them.
         given.exclude("--where", "--share");
     }
 
-    /// @return null if it is not wanted
+    /// Decodes a record as the options say. Returns null if it does not match `--where`.
     Printed apply(Received record) {
         if (decoder == null) return new Printed(record, false, false, null);
         ReadAs keyAs = choices.key(record.topic());

@@ -22,11 +22,11 @@ import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 
-/// How `moldau produce` makes keys and values of the JSON that it is given.
+/// The serializers that `moldau produce` applies to JSON keys and values.
 ///
-/// @param key null to leave it as it is; so is `value`
-/// @param skipsKeySchema asks the registry whether `--encode` leaves keys as text although the topic has a schema for
-///     them
+/// @param key null to send keys unchanged
+/// @param value null to send values unchanged
+/// @param skipsKeySchema asks the registry whether `--encode` leaves keys as text although the topic has a key schema
 record Encodings(RecordEncoder key, RecordEncoder value, BooleanSupplier skipsKeySchema) {
     Encodings(RecordEncoder key, RecordEncoder value) {
         this(key, value, () -> false);
@@ -71,7 +71,7 @@ record Encodings(RecordEncoder key, RecordEncoder value, BooleanSupplier skipsKe
         }
     }
 
-    /// What is null stays null.
+    /// Serializes a record's key and value. A null key or value stays null.
     Event apply(Event event, long line) {
         if (key == null && value == null) return event;
         return new Event(event.topic(), event.partition(), event.timestampMs(), encoded(key, event.key(), line, "key"),

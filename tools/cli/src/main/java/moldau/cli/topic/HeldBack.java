@@ -9,12 +9,11 @@ import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
 import moldau.status.Holdup;
 
-/// What `moldau topic describe` says of transactions that stay open: who reads committed records gets
-/// nothing that comes after them.
+/// Prints long-running open transactions for `moldau topic describe`. They block `read_committed` consumers.
 final class HeldBack {
     private HeldBack() {}
 
-    /// @param ends where those read who read everything
+    /// @param ends the high watermark of each partition
     static void print(PrintStream out, Admin admin, SortedMap<TopicPartition, Long> ends) {
         long nowMs = System.currentTimeMillis();
         List<Holdup> open;
@@ -22,7 +21,7 @@ final class HeldBack {
             open = Holdup.in(admin, Holdup.waiting(admin, ends).keySet()).stream()
                     .filter(each -> each.silentMs(nowMs) >= Holdup.LONG_MS).toList();
         } catch (Refused mayNotKnow) {
-            // To describe a topic one need not have the right to see who writes to it.
+            // A user who may describe a topic may lack the permission to describe its producers.
             return;
         }
         if (open.isEmpty()) return;

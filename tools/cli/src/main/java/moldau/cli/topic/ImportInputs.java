@@ -64,7 +64,7 @@ final class ImportInputs {
     boolean isImport(List<String> names) {
         if (csv != null) return true;
         if (names.stream().anyMatch(each -> isJsonDocument(each) || isCompressedLines(each))) return true;
-        // Lines that must be JSON can be refused one by one, so their files are checked as a whole.
+        // Any line could be invalid JSON, so such files are validated completely before a record is sent.
         return mustBeJson() && names.stream().allMatch(InputFiles::isRegular);
     }
 
@@ -82,7 +82,7 @@ final class ImportInputs {
         if (JsonOptions.areGiven(given)) return true;
         if (lines.parting().delimiter() != null || given.has("--format")) return false;
         boolean needsObjects = given.has("--json") || !schemaFields().isEmpty();
-        // An empty line of a stream may be a tombstone, which must not wait for the next line.
+        // Do not look ahead in standard input, because an empty line is a tombstone that must be sent without delay.
         if (name == null && given.has("--tombstone")) return false;
         if (needsObjects) return files.start(name) != JsonStart.OTHER;
         return name != null && JSON_NAME.matcher(name).matches() && files.start(name) == JsonStart.INDENTED;
@@ -113,7 +113,8 @@ final class ImportInputs {
         }));
     }
 
-    /// As text, a key would go to another partition, replace nothing in a compacted topic, and fail its deserializer.
+    /// The error for exported keys that would be sent without their schema. As text, a key would go to another
+    /// partition, replace nothing in a compacted topic, and fail its deserializer.
     private Failure plainKeys() {
         String topic = lines.topic();
         return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",

@@ -25,12 +25,13 @@ import moldau.registry.json.PlainJson;
 /// recognize the import, so its input may be corrected, renamed or piped.
 record ImportJournal(Path file) {
     /// @param records how many of the input's first records are known to be written
-    /// @param digest of those records
-    /// @param offsets by partition: whatever else was written lies at these offsets or behind them
+    /// @param digest the hash of those records
+    /// @param offsets the end offset of each partition at the checkpoint. Later records are at or after it.
     /// @param next the hashes of the records that may be sent before the next checkpoint, as far as they are known
     record Checkpoint(long records, long digest, Map<Integer, Long> offsets, long[] next) {}
 
-    /// @param first the hash of the first record's key and value; so is `second`, if the input has only one
+    /// Finds an import's journal by the hashes of the keys and values of its first two records. If the input has only
+    /// one record, both hashes are equal.
     static ImportJournal of(Terminal terminal, String topicId, long first, long second) {
         String usual = Path.of(System.getProperty("user.home"), ".local", "state").toString();
         String state = terminal.environment().getOrDefault("XDG_STATE_HOME", "");

@@ -21,33 +21,34 @@ import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 
-/// Lets an import that has stopped midway go on without doubles. A transaction would not do that, because most
-/// consumers read aborted records too, and because it may last only minutes.
+/// Lets an interrupted import resume without duplicates. A transaction would not do that, because most consumers read
+/// aborted records too, and because it may last only minutes.
 ///
-/// An import notes a checkpoint in its [ImportJournal] every so many records. Of the records behind the checkpoint, any
-/// may have been written, with or without an acknowledgement. So the next import looks for them in the topic.
+/// An import periodically writes a checkpoint to its [ImportJournal]. Any record after the checkpoint may have been
+/// written, with or without an acknowledgement. So the next import looks for those records in the topic.
 final class ImportProgress {
     static final int CHECKPOINT_RECORDS = 100_000;
-    /// A corrected input may have more records before those that were written.
+    /// How many input records after the checkpoint are looked for in the topic. This is twice the checkpoint interval,
+    /// because a corrected input may have gained rows before those that were written.
     private static final int DOUBTFUL_RECORDS = 2 * CHECKPOINT_RECORDS;
-    /// The hashes of so many records are kept, which are more than a spreadsheet has.
+    /// The most record hashes kept in memory. This exceeds the number of rows that a spreadsheet can have.
     private static final int HASHES_MAX = 1 << 21;
     private static final Duration POLL = Duration.ofMillis(200);
-    /// The followers of a busy topic are always a little behind.
+    /// How long to wait for the high watermark to catch up. The followers of a busy topic always lag a little.
     private static final long REPLICATION_WAIT_MS = 3_000;
 
     private final Terminal terminal;
     private final ClusterClients cluster;
     private final String topic;
     private final TopicRules rules;
-    /// Of the input's first two records. They name the journal, so they leave out what an option or a new version of
-    /// the topic's schema changes in all rows.
+    /// The hashes of the input's first two records, which name the journal. They cover only the unserialized key and
+    /// value, so that other options or a new schema version still find the same journal.
     private final long[] identity = new long[2];
-    /// By their hashes, how many of the records behind the checkpoint the input has.
+    /// The input records after the checkpoint, which may already be written, counted by hash.
     private final Map<Long, Integer> doubtful = new HashMap<>();
-    /// Those of them that the topic has, and that are not passed over yet.
+    /// The input records that were found in the topic and are still to be skipped, counted by hash.
     private final Map<Long, Integer> found = new HashMap<>();
-    /// Of the input's first `hashCount` records.
+    /// The hashes of the input's first `hashCount` records.
     private long[] hashes = new long[2];
     private int hashCount;
     private ImportJournal journal;
@@ -65,7 +66,7 @@ final class ImportProgress {
         this.rules = rules;
     }
 
-    /// Is shown each record of the input, before any is sent.
+    /// Hashes one record. Call this for every record of the input before any is sent.
     void see(RecordImport.Row row) {
         long hash = hash(row.encoded());
         if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(row.read());
@@ -91,7 +92,8 @@ final class ImportProgress {
         records++;
     }
 
-    /// Comes between the last [#see] and the first [#isWritten].
+    /// Finds the records that an earlier import has written, or writes the first checkpoint. Call this after the last
+    /// [#see] and before the first [#isWritten].
     void begin() {
         if (hashCount == 1) openJournal();
         if (earlier != null) {
@@ -105,7 +107,8 @@ final class ImportProgress {
         if (earlier == null && journal != null) noteCheckpoint();
     }
 
-    /// To go on would leave a row in the topic in both its forms, or pass over rows of what is really another input.
+    /// The error for an input whose written rows have changed. Resuming would leave both versions of a row in the
+    /// topic, or skip rows of what is really another input.
     private Failure changed(String cause) {
         return journal.obstacle(cause).hint("to resume", "undo the changes to written rows, and send them afterwards");
     }
@@ -138,8 +141,8 @@ final class ImportProgress {
         }
     }
 
-    /// The ends of the partitions, once all that their leaders have is readable. Below `min.insync.replicas`, rows of
-    /// the earlier import can lie behind the high watermark, where they would not be found and yet appear later.
+    /// Waits until the high watermarks reach the log end offsets, and returns them. Below `min.insync.replicas`, rows
+    /// of the earlier import can lie above the high watermark, where they would not be found and yet appear later.
     private Map<TopicPartition, Long> replicatedEnds(List<TopicPartition> partitions) {
         Admin admin = cluster.admin();
         Map<TopicPartition, Long> written = admin.logEnds(partitions);
@@ -180,7 +183,7 @@ final class ImportProgress {
         return RecordHash.of(event, rules.isKnownToKeepTimestamps());
     }
 
-    /// Is asked about each record of the input, in the same order.
+    /// Whether an earlier import has written this record. Call this once for each record, in input order.
     boolean isWritten(Event event) {
         long hash = hash(event);
         digest = RecordHash.with(digest, hash);
@@ -190,13 +193,14 @@ final class ImportProgress {
         return isWritten;
     }
 
-    /// A checkpoint must not forget records that an earlier import wrote and that are still to come.
+    /// Whether to write a checkpoint now. None is written while records of an earlier import remain to be skipped,
+    /// because the new checkpoint would lose track of them.
     boolean isCheckpointDue() {
         return isJournaled && records % CHECKPOINT_RECORDS == 0 && found.isEmpty()
                 && (earlier == null || records > earlier.records());
     }
 
-    /// All records so far must have been acknowledged.
+    /// Writes a checkpoint to the journal. All records sent so far must have been acknowledged.
     void noteCheckpoint() {
         var offsets = new TreeMap<Integer, Long>();
         cluster.admin().offsets(cluster.admin().partitions(topic), Admin.LATEST)
@@ -221,7 +225,7 @@ final class ImportProgress {
         return passedOver;
     }
 
-    /// All records must have been acknowledged.
+    /// Deletes the journal. All records must have been acknowledged.
     void finish() {
         try {
             if (journal != null && Files.exists(journal.file())) journal.delete();

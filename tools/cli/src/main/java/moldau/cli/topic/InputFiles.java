@@ -42,7 +42,8 @@ final class InputFiles implements AutoCloseable {
         return standardInput;
     }
 
-    /// Standard input is waited for until it has a line. Another pipe is not looked into, because that would use it up.
+    /// Classifies an input by its first line, and blocks until standard input has one. Other pipes are not examined,
+    /// because reading would consume their data.
     JsonStart start(String name) {
         try {
             if (name == null) return JsonStart.of(standardInput);

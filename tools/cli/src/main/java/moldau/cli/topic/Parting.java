@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Lines;
 
-/// Where one event of an input ends and the next begins.
+/// How an input is split into records.
 ///
-/// @param delimiter null for the ends of lines, empty if all of it is one event
+/// @param delimiter null to split at line ends; empty to send the whole input as one record
 record Parting(byte[] delimiter) {
     static Parting of(Arguments given) {
         given.exclude("--whole", "--delimiter", "--json");

@@ -9,8 +9,8 @@ import moldau.client.Event;
 import moldau.client.Received;
 import moldau.wire.batch.Header;
 
-/// The 64 bits by which a resumed import recognizes a record of its input in the topic. They come from two checksums
-/// with different polynomials, at the speed of the processor's own instructions.
+/// A 64-bit hash by which a resumed import recognizes its records in the topic. It combines CRC32 and CRC32C, which
+/// have different polynomials and are hardware-accelerated.
 final class RecordHash {
     private final CRC32 high = new CRC32();
     private final CRC32C low = new CRC32C();
@@ -36,7 +36,7 @@ final class RecordHash {
                 placed(content, Event.NOW, Event.ANY));
     }
 
-    /// The hash of a sequence that has one more number.
+    /// Folds one more number into a running hash.
     static long with(long digest, long next) {
         return Long.rotateLeft(digest * 0x9e3779b97f4a7c15L, Integer.SIZE - 1) + next;
     }

@@ -17,13 +17,13 @@ final class RecordImport {
 
     /// A file, or a copy of standard input.
     interface Input {
-        /// Null for standard input.
+        /// Returns the file name, or null for standard input.
         String name();
 
-        /// Gives the records with their lines, and the same ones each time.
+        /// Passes each record and its line number to `taker`. Every call yields the same records.
         void forEach(ObjLongConsumer<Row> taker);
 
-        /// What was guessed about it; null if nothing was.
+        /// Describes the detected format for the user; null if nothing had to be detected.
         String reading();
     }
 

@@ -36,7 +36,7 @@ final class RecordOptions {
         emptyIsNull = given.has("--tombstone");
     }
 
-    /// What would have to be passed over is not taken.
+    /// Rejects combinations of options in which one option would be ignored.
     private void check(Arguments given) {
         for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
         for (String each : List.of("--json", "--whole", "--delimiter", "--format")) given.exclude("--csv", each);

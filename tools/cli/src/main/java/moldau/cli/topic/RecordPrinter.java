@@ -45,7 +45,7 @@ final class RecordPrinter {
         }
     }
 
-    /// @return false if the record is not wanted
+    /// Prints a record, or returns false if `--where` filters it out.
     boolean print(Received record) {
         Decoding.Printed printed = decoding.apply(record);
         if (printed == null) return false;

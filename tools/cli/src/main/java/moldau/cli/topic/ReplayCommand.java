@@ -33,7 +33,7 @@ import moldau.replay.ReplayRequest.Option;
 
 /// `moldau replay TOPIC`: sends dead letters back, or other records again.
 public final class ReplayCommand {
-    /// The target's own limit is to decide whether a record is too large.
+    /// A generous `max.request.size`, so that the target topic's own limit decides whether a record is too large.
     private static final String REQUEST_BYTES = Integer.toString(32 << 20);
 
     private ReplayCommand() {}

@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
 
-/// Says once that records with old timestamps will not stay. A stream cannot be checked before it is written, as an
-/// import is, and stopping it midway would leave a part behind.
+/// Warns once if retention will delete a record at once because of its old timestamp. It only warns, because streamed
+/// input cannot be validated in advance, and failing midway would leave it partly written.
 final class RetentionWarning {
     private final Terminal terminal;
     private final Supplier<TopicRules> lookup;

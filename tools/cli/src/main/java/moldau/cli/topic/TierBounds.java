@@ -9,9 +9,10 @@ import moldau.cli.terminal.Table;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 
-/// Which offsets of a tiered topic are in the remote tier and which on its leaders' disks.
+/// The offset ranges of a tiered topic in remote storage and on its leaders' disks.
 ///
-/// @param lastTiered -1 where nothing is; without a partition whose leader does not know yet
+/// @param lastTiered the last remote offset of each partition, or -1 if none. A partition is absent if its leader does
+///     not know the offset yet.
 record TierBounds(Map<TopicPartition, Long> localStarts, Map<TopicPartition, Admin.Position> lastTiered) {
     private static final long EARLIEST_LOCAL = -4;
     private static final long LATEST_TIERED = -5;

@@ -22,9 +22,9 @@ import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.status.Outlook;
 
-/// `moldau top`: how much is written, which topics are hot and which groups are behind, anew every two seconds.
-/// Works with every cluster, and asks it what the console's lists ask. BEHIND is how long ago the first record was
-/// written that a group has not read, LOSES IN how long until retention may delete it.
+/// `moldau top`: shows the write rate, the busiest topics and the lagging groups, refreshed every two seconds. It works
+/// with any Kafka cluster, and sends the same requests as the console's lists. BEHIND is the age of a group's oldest
+/// unread record, and LOSES IN is the time until retention may delete that record.
 public final class Top {
     private static final String CLEAR = "\u001b[H\u001b[2J";
     private static final int LINES = 10;

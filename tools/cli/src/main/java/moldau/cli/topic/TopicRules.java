@@ -100,7 +100,7 @@ final class TopicRules {
         return settings.containsKey(TIMESTAMP_TYPE) && keepsTimestamps();
     }
 
-    /// A limit that is unknown or negative is none.
+    /// Whether an amount exceeds a setting's limit. An unknown or negative limit means unlimited.
     private boolean exceeds(long amount, String setting) {
         String text = settings.get(setting);
         long limit = text == null ? -1 : Long.parseLong(text);

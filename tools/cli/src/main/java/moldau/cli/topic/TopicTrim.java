@@ -16,7 +16,7 @@ import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteRecordsResponse;
 
-/// `moldau topic trim NAME --before offset`: the oldest records of a topic go.
+/// `moldau topic trim NAME --before offset`: deletes a topic's oldest records with DeleteRecords.
 final class TopicTrim {
     private TopicTrim() {}
 

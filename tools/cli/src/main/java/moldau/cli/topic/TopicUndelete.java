@@ -18,7 +18,7 @@ import moldau.client.Unreachable;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.MetadataResponse;
 
-/// `moldau topic undelete`, and what `moldau topic delete` has to do with the topics that are kept for it.
+/// `moldau topic undelete`, and the parts of `moldau topic delete` that concern recoverable deleted topics.
 final class TopicUndelete {
     private static final String FREE_PERCENT = "moldau.topic.undelete.min.free.percent";
 
@@ -85,7 +85,7 @@ final class TopicUndelete {
         return new TopicTrash(cluster.admin()).list().stream().filter(each -> each.name().equals(name)).toList();
     }
 
-    /// Says whether a topic that has just been deleted is kept. Scripts read standard output, so it goes to the other.
+    /// Tells the user if the deleted topic can be undeleted. It uses standard error, because scripts parse the output.
     static void tellIfKept(Terminal terminal, ClusterClients cluster, MetadataResponse.Topic deleted) {
         for (DeletedTopic each : named(cluster, deleted.name())) {
             if (!each.topicId().equals(deleted.topicId())) continue;
@@ -97,7 +97,7 @@ final class TopicUndelete {
         }
     }
 
-    /// @return null if the brokers of a topic have room to keep it
+    /// Describes a disk that is too full to retain the deleted topic, or returns null if none is found.
     private static String shortage(Admin admin, MetadataResponse.Topic topic) {
         for (int broker : topic.partitions().stream().flatMap(it -> it.replicaNodes().stream()).distinct().toList()) {
             try {
@@ -108,7 +108,8 @@ final class TopicUndelete {
                     return "a disk of broker " + broker + " has less than " + percent + "% free";
                 }
             } catch (Refused | Unreachable _) {
-                // The topic is deleted all the same, and its owner need not be allowed to look at the brokers.
+                // The check is optional. The topic is already deleted, and its owner may lack the permission to
+                // describe brokers.
             }
         }
         return null;

@@ -29,12 +29,12 @@ record Wanted(List<String> words, Pattern pattern) {
         return word.startsWith("^");
     }
 
-    /// The only topic; null if it is not one alone.
+    /// Returns the topic if exactly one is named and there is no pattern, or else null.
     String only() {
         return words.size() == 1 && pattern == null ? words.getFirst() : null;
     }
 
-    /// Their names now.
+    /// Returns the topic names, with patterns matched against the cluster's current topics.
     List<String> names(ClusterClients cluster, Grammar grammar) {
         if (pattern == null) return words;
         List<String> names = cluster.admin().topics().stream()

@@ -62,7 +62,7 @@ public final class LoginCommand {
             throw Failure.of(Exit.FAILED, "M-2190 LOGIN_FAILED", "the login was interrupted");
         }
         try {
-            Session.run(terminal, brokers, login.clientSettings(), LoginCommand::knock);
+            Session.run(terminal, brokers, login.clientSettings(), LoginCommand::checkConnection);
         } catch (Failure e) {
             // A login that does not work would keep later commands from using other credentials.
             delete(terminal, login);
@@ -77,7 +77,7 @@ public final class LoginCommand {
         throw given.grammar().misused("did not expect '" + given.words().getFirst() + "': -b names the brokers");
     }
 
-    private static int knock(ClusterClients cluster) {
+    private static int checkConnection(ClusterClients cluster) {
         cluster.admin().describeCluster();
         return Exit.OK;
     }
@@ -113,8 +113,8 @@ public final class LoginCommand {
         return options;
     }
 
-    /// Of the client settings, only those for TLS and the provider's timeouts are kept.
-    /// Later commands may run in other directories.
+    /// Keeps only the protocol, TLS and provider timeout settings. Paths are made absolute, because later commands may
+    /// run in other directories.
     private static Map<String, String> connection(Map<String, String> known, Map<String, String> typed) {
         var kept = new HashMap<>(typed.keySet().stream().anyMatch(key -> key.startsWith("ssl.")) ? Map.of() : known);
         kept.putAll(typed);

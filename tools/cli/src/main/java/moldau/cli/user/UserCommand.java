@@ -17,9 +17,9 @@ import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.wire.ScramMechanism;
 
-/// `moldau user add|ls|rm`: who may log in by SCRAM.
+/// `moldau user add|ls|rm`: manages the SCRAM credentials of users.
 public final class UserCommand {
-    /// Twice Kafka's least: a stolen credential is worth less.
+    /// The SCRAM iteration count. It is twice Kafka's minimum, which makes a stolen credential harder to crack.
     public static final int ITERATIONS = 8_192;
 
     private UserCommand() {}

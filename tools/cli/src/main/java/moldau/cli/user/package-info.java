@@ -1,2 +1,2 @@
-/// Who may log in: `moldau user`.
+/// `moldau user`, `moldau login` and `moldau logout`.
 package moldau.cli.user;

@@ -63,7 +63,7 @@ class PodPreparationTest {
 
     @Test
     void aPodThatWaitsForTheIdSaysThatItHasNoMetadataAndNoId() {
-        try (var sign = new EmptyVolumeSign("127.0.0.1", 0)) {
+        try (var sign = new EmptyVolumeResponder("127.0.0.1", 0)) {
             var pods = new OtherPods(sign.port(), "former");
 
             assertEquals(Metadata.NONE, pods.metadata("127.0.0.1"));

@@ -39,7 +39,7 @@ final class BacklogLoad implements Closeable {
             Thread consumer = Thread.ofPlatform().daemon().name("drain the backlog").start(drain);
             try {
                 usage = usage.plus(live.runUntil(bytesPerSecond, drain::isDone));
-                // A large backlog outlasts the producers' topic.
+                // The producers' topic can fill up before a large backlog is drained, and is then replaced.
                 while (!drain.isDone()) {
                     live.prepare();
                     usage = usage.plus(live.runUntil(bytesPerSecond, drain::isDone));
@@ -62,7 +62,7 @@ final class BacklogLoad implements Closeable {
         try (var generator = new LoadGenerator(cluster.admin(), topic, Traffic.KILOBYTES)) {
             backlog = generator.run(LoadGenerator.HIGHEST_RATE, backlogBytes, () -> false);
         }
-        // This also flushes the backlog, whose writeback would disturb the run that others are compared with.
+        // Eviction also flushes the backlog, whose writeback would otherwise disturb the baseline run.
         evict();
     }
 
@@ -83,7 +83,7 @@ final class BacklogLoad implements Closeable {
         return bytes;
     }
 
-    /// A file system in memory, or one with a cache of its own, ignores the eviction.
+    /// Fails unless the backlog came from disk. In-memory file systems and those with their own cache ignore eviction.
     private void checkDiskWasRead(long bytes) throws IOException {
         if (cluster.meters().isEmpty() || bytes >= backlog.bytes() * 0.9) return;
         throw new IOException(cluster.name() + " read only " + bytes / 1_000_000 + " MB of the backlog's "

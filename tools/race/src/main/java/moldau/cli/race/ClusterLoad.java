@@ -8,8 +8,8 @@ enum ClusterLoad {
     LZ4("cluster-lz4"),
     ZSTD("cluster-zstd"),
     BACKLOG("cluster-backlog"),
-    /// These two follow the other loads of warm brokers, which are busy for long after so many partitions are
-    /// deleted.
+    /// `QUIET` and `CONNECTIONS` run after the other warm loads, because deleting their many partitions keeps the
+    /// brokers busy for a long time.
     QUIET("cluster-quiet"),
     CONNECTIONS("cluster-connections"),
     COLD("cluster-cold");

@@ -1,6 +1,6 @@
 package moldau.cli.race;
 
-/// What a run of the cluster benchmark can yield. Each becomes a line.
+/// The metrics of the cluster benchmark. Each becomes a row of the report.
 enum ClusterMeasure {
     RATE("highest rate", RaceLine.RATE_UNIT),
     CPU("CPU of the brokers", "s of CPU per GB"),

@@ -50,7 +50,8 @@ record ClusterOptions(List<ClusterLoad> loads, List<String> brokers, int seconds
         return Integer.parseInt(text);
     }
 
-    /// Each node of both sides holds a full topic, one that is being deleted, and the backlog.
+    /// Returns the disk space needed. Each node of both clusters holds a full topic, one being deleted, and the
+    /// backlog.
     long diskBytes() {
         if (!startsClusters()) return 0;
         return 2 * RacedCluster.NODES

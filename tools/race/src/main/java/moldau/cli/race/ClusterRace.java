@@ -19,7 +19,7 @@ import moldau.wire.batch.Codec;
 /// Measures clusters under what production runs: three replicas, `acks=all`, idempotent producers, and a consumer that
 /// reads along. The last cluster is the reference, and latencies are compared at a rate at which it does not queue.
 final class ClusterRace {
-    /// The first minute after a restart is so many runs of the default length.
+    /// The length of the cold-start measurement, in normal runs. With the default run length, that is one minute.
     private static final int COLD_RUNS = 6;
 
     private interface Opener {
@@ -39,9 +39,9 @@ final class ClusterRace {
     private final RaceResults results;
     private final ClusterRounds rounds;
     private final List<LoadedCluster> clusters = new ArrayList<>();
-    /// The reference's highest rate in MB/s, by whether the brokers flush.
+    /// The reference cluster's maximum throughput in MB/s, keyed by whether the brokers flush each write.
     private final Map<Boolean, Double> highestRates = new HashMap<>();
-    /// The same for its [UnqueuedRate].
+    /// The reference cluster's [UnqueuedRate] in MB/s, keyed by whether the brokers flush each write.
     private final Map<Boolean, Double> unqueuedRates = new HashMap<>();
 
     private ClusterRace(List<Opener> contenders, Race.Size size, ClusterOptions options, RaceResults results) {
@@ -162,7 +162,7 @@ final class ClusterRace {
         RaceLine beside = measure(
                 name + String.format(Locale.ROOT, ", beside %,d quiet ones", QuietLoad.QUIET_PARTITIONS),
                 cluster -> new QuietLoad(cluster, QuietLoad.QUIET_PARTITIONS), QuietLoad::run).getFirst();
-        // Without a ratio, a side has used less CPU than the meter can tell.
+        // The ratio is NaN if a cluster used too little CPU to measure, so there is no baseline to divide by.
         if (Double.isNaN(alone.ratio())) return;
         results.add(beside.dividedBy(alone, beside.name() + ", divided by that without them"));
     }
@@ -184,7 +184,8 @@ final class ClusterRace {
             return;
         }
         int seconds = COLD_RUNS * options.seconds();
-        // The run must fit into one topic, because the compilers would work unmeasured while that is replaced.
+        // The run must fit into one topic, because the JIT compilers would work unmeasured while a full topic is
+        // replaced.
         double rate = Math.min(unqueuedRate(false), 0.9 * TopicLoad.TOPIC_BYTES_MAX / 1e6 / seconds);
         List<Side> sides = clusters.stream().map(each -> side(each.name(), each, (cluster, nanos) -> {
             try (var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {

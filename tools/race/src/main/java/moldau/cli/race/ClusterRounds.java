@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Runs a load on each cluster in turn until the figures can be trusted, and makes lines of them. What casts doubt on
-/// a line stands in its note.
+/// Runs a workload alternately on each cluster, repeats noisy measurements, and adds the results to the report. Caveats
+/// go into the note of each row.
 final class ClusterRounds {
-    /// The runs of a side agree if the distance between the least and the most is at most this part of their median.
+    /// A cluster's runs count as consistent if their range is at most this fraction of their median.
     private static final double SPREAD_MAX = 0.15;
-    /// Brokers that still compile get up to so many times the usual number of warm-up runs.
+    /// While JIT compilation continues, the warm-up is extended up to this multiple of its usual number of runs.
     private static final int WARM_UPS_FACTOR_MAX = 6;
-    /// The generator has one thread for its work, so with this part of a core it may be what limits a rate.
+    /// The load generator is single-threaded, so above this fraction of a core it may be the bottleneck.
     private static final double GENERATOR_BUSY = 0.9;
 
     interface Runner {
@@ -28,7 +28,7 @@ final class ClusterRounds {
             return all.stream().map(each -> each.figures().getOrDefault(measure, Double.NaN)).sorted().toList();
         }
 
-        /// Returns 0 for figures that are missing, of which nothing can be said.
+        /// Returns the range of the runs' figures divided by their median, or 0 if a figure is missing.
         double spread(ClusterMeasure measure) {
             List<Double> sorted = figures(measure);
             return sorted.getLast().isNaN() ? 0 : (sorted.getLast() - sorted.getFirst()) / RaceLine.median(sorted);

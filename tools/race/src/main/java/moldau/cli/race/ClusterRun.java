@@ -43,7 +43,7 @@ record ClusterRun(ClusterUsage usage, Map<ClusterMeasure, Double> figures) {
         return this;
     }
 
-    /// Nanoseconds for each byte are seconds for each gigabyte.
+    /// Adds the brokers' CPU cost. Nanoseconds per byte equal seconds per gigabyte.
     private ClusterRun withCpu(long drainedBytes) {
         if (usage.brokerNanos() == 0) return this;
         return with(ClusterMeasure.CPU, (double) usage.brokerNanos() / (usage.delivered().bytes() + drainedBytes));

@@ -9,14 +9,15 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 
 /// Measures how long clients wait when one of three nodes, or a consumer, fails. Each round has a new cluster, because
-/// Moldau is more wary of a node that has failed before. Apache's client and ours work on Moldau's cluster at the same
-/// time, and both are compared with Apache's client on Apache Kafka.
+/// Moldau treats a node differently after an earlier failure. Apache's client and ours work on Moldau's cluster at the
+/// same time, and both are compared with Apache's client on Apache Kafka.
 final class FailoverRace {
     private static final String TOPIC = "failover";
     private static final int WARM_UP_MS = 10_000;
     private static final int PROBE_MS = 100;
     private static final long PATIENCE_NANOS = 180_000_000_000L;
-    /// A late follower stays in Apache Kafka's ISR for ever.
+    /// How long the follower is delayed. The time is fixed, because Apache Kafka never drops that follower from the
+    /// ISR.
     private static final int LATE_SECONDS = 15;
 
     /// @param hasPeer whether Apache Kafka's nodes are measured too
@@ -87,7 +88,7 @@ final class FailoverRace {
                 for (Running each : writers) each.ask("begin");
                 fail(fault, cluster, node, writers);
             }
-            // A writer that closes reads back what was acknowledged.
+            // On closing, each writer verifies that all its acknowledged records are in the topic.
             for (Running each : writers) each.process.closeLoad(0);
         } catch (Refused | Unreachable e) {
             throw new IOException("the cluster of " + software.name() + " failed: " + e.getMessage(), e);
@@ -97,7 +98,8 @@ final class FailoverRace {
         }
     }
 
-    /// After a kill, the wait is work and no timeout, so it grows with each thread that competes for a core.
+    /// Warms up, and before a kill also waits for the JIT compilers. Failover after a kill is bound by CPU rather than
+    /// by a timeout, so competing compiler threads would lengthen it.
     private static void warmUp(NodeFault fault, RacedCluster cluster, List<Running> writers)
             throws IOException, InterruptedException {
         Thread.sleep(WARM_UP_MS);

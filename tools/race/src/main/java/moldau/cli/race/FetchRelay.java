@@ -11,8 +11,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// Stands before a broker's listener for other brokers, and can hold back the fetches of one follower. All else about
-/// that follower stays healthy, as when only its disk is slow.
+/// A proxy in front of a broker's inter-broker listener that can delay one follower's Fetch requests. The follower
+/// stays healthy otherwise, as when only its disk is slow.
 final class FetchRelay implements AutoCloseable {
     private static final int DELAY_MS = 1000;
     /// The API key, its version and the correlation id come before the client id.

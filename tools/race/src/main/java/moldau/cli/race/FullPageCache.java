@@ -69,7 +69,7 @@ final class FullPageCache implements AutoCloseable {
         } catch (IOException e) {
             failure = e;
         } catch (InterruptedException _) {
-            // Only close interrupts it.
+            // Only close() interrupts this thread, in order to stop it.
         }
     }
 

@@ -3,21 +3,22 @@ package moldau.cli.race;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// One line of the race: a load, what is exchanged between the two sides, and what is measured.
+/// One benchmark: a workload, the component that is compared, and the metric.
 ///
-/// @param id by which `--only` names it
-/// @param count of records, requests or whatever `unit` counts, in a round of a quick race
-/// @param load its kind and what it is told, as `KafkaLoads` takes them
+/// @param id its name for `--only`
+/// @param count the number of records, requests or other units in one round with `--quick`
+/// @param load the workload's kind and parameters, as `KafkaLoads` takes them
 record Heat(String id, Rival rival, String name, Unit unit, int count, List<String> load) {
-    /// What stands in the place of ours on the other side. All else is the same.
+    /// The component that Moldau's is compared with. Everything else is the same on both sides.
     enum Rival {
-        /// Apache's client works against either broker.
+        /// Compares the brokers, with Apache's client on both.
         BROKER("Broker", "Apache Kafka"),
-        /// Each broker has the client that its users have.
+        /// Compares Moldau with RabbitMQ, each with its usual client.
         RABBIT("Queues", "RabbitMQ"),
-        /// Either library works against our broker.
+        /// Compares the client libraries, both against a Moldau broker.
         CLIENT("Client", "kafka-clients"),
-        /// It checks as much as our client does, and passes bytes where ours makes strings.
+        /// Compares our client with librdkafka, which is set to make the same checks but passes bytes instead of
+        /// strings.
         LIBRDKAFKA("Client beside librdkafka", "librdkafka"),
         STREAMS("Streams", "Kafka Streams");
 
@@ -36,7 +37,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
         JOB("µs of CPU per job", 1e3),
         TRANSACTION("ms of CPU per transaction", 1e6),
         PARTITION("ms of CPU per partition", 1e6),
-        /// The load measures this itself.
+        /// A latency, which the workload measures itself instead of using the CPU meter.
         P99("ms, 99th percentile", Double.NaN);
 
         final String text;
@@ -48,7 +49,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
         }
     }
 
-    /// Among the words of a load: it takes the listener with TLS.
+    /// The workload parameter that selects the TLS listener.
     static final String TLS = "security.protocol=SSL";
 
     private static final String KB = "bytes=1024 partitions=6";
@@ -88,11 +89,11 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
             of("streams-sessions", Rival.STREAMS, "count in sessions", Unit.RECORD, 150_000, "stream program=sessions"),
             of("streams-latency", Rival.STREAMS, "input to output, 1,000 records/s", Unit.P99, 1000,
                     "latency program=filter"),
-            // Last, since a broker is busy for long after so many partitions are deleted.
+            // This benchmark runs last, because deleting so many partitions keeps a broker busy for a long time.
             of("broker-partitions", Rival.BROKER, "create a partition and write to it", Unit.PARTITION, 200,
                     "partitions"));
 
-    /// Each load of the client runs beside librdkafka too.
+    /// All benchmarks: those listed above, and a librdkafka variant of each client benchmark.
     static final List<Heat> ALL = Stream.concat(LISTED.stream(), LISTED.stream()
             .filter(each -> each.rival == Rival.CLIENT).map(each -> new Heat(each.id.replace("client", "librdkafka"),
                     Rival.LIBRDKAFKA, each.name, each.unit, each.count, each.load))).toList();

@@ -34,7 +34,8 @@ final class LoadClasses {
         return compiled(folder, "apache", names, UnaryOperator.identity(), peers.classPath());
     }
 
-    /// RocksDB is taken from the peer, so that both keep their state in it.
+    /// Compiles the workloads against Moldau's libraries. It adds Apache Kafka's RocksDB jar, so that both Streams
+    /// libraries keep their state in RocksDB.
     static String forMoldau(RaceFolder folder, PeerJars peers) throws IOException, InterruptedException {
         String libraries = Stream.concat(
                         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of),
@@ -46,7 +47,7 @@ final class LoadClasses {
     private static String compiled(RaceFolder folder, String side, List<String> names, UnaryOperator<String> change,
             String libraries) throws IOException, InterruptedException {
         Path classes = folder.folder("loads-" + side);
-        // Libraries tell of every step; that is not what is raced.
+        // Turn down the libraries' logging, so that its cost is not measured.
         Files.writeString(classes.resolve("simplelogger.properties"), "org.slf4j.simpleLogger.defaultLogLevel=warn\n");
         Files.writeString(classes.resolve("logback-test.xml"), "<configuration><root level=\"OFF\"/></configuration>");
         var command = new ArrayList<>(List.of(RaceFolder.tool("javac"), "-J-XX:TieredStopAtLevel=1", "-proc:none",

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 /// A JVM that runs loads, as a user would start it: with a limit for its heap and no other tuning. `LoadRunner` is
 /// its other end.
 final class LoadProcess implements AutoCloseable {
-    /// Keeps the compilers' threads, so that their time can be told from the rest until the end.
+    /// Stops the JVM from ending idle JIT compiler threads, so that their CPU time can always be subtracted.
     static final String STEADY_COMPILERS = "-XX:-UseDynamicNumberOfCompilerThreads";
 
     private static final int ANSWER_MINUTES_MAX = 3;
@@ -38,13 +38,15 @@ final class LoadProcess implements AutoCloseable {
         return new ProcessMeter(process.pid());
     }
 
-    /// @return the number by which the load goes
+    /// Sets up a workload in the process, and returns its number for later calls.
     int open(List<String> load) throws IOException {
         ask("open\t" + String.join("\t", load), "done");
         return opened++;
     }
 
-    /// @param measured this process, or its broker
+    /// Runs one round of a workload.
+    ///
+    /// @param measured the process whose CPU time counts: the workload's JVM or the broker
     Round round(int load, int count, ProcessMeter measured) throws IOException {
         ask("round\t" + load + "\t" + count, "from");
         ProcessMeter.Cpu before = measured.cpu();
@@ -73,7 +75,7 @@ final class LoadProcess implements AutoCloseable {
         try {
             orders.write(order + "\n");
             orders.flush();
-            // The JVM itself may print, as when a profile begins.
+            // Skip other lines, because the JVM itself may print, for example when profiling starts.
             for (String line; (line = answers.readLine()) != null;) {
                 if (line.startsWith(expected)) return line.substring(expected.length());
             }

@@ -24,7 +24,7 @@ final class LoadedCluster implements AutoCloseable {
     private static final Map<String, String> KAFKA_FLUSHES = Map.of("flush.messages", "1");
 
     private final String name;
-    /// Null for a cluster of the user's.
+    /// The nodes that the benchmark has started; null for an external cluster given by `--brokers`.
     private final RacedCluster nodes;
     private final Admin admin;
     private final Set<String> topics = ConcurrentHashMap.newKeySet();
@@ -76,12 +76,12 @@ final class LoadedCluster implements AutoCloseable {
         return admin;
     }
 
-    /// Empty for a cluster of the user's.
+    /// Returns the brokers' process meters; empty for an external cluster.
     List<ProcessMeter> meters() {
         return nodes == null ? List.of() : nodes.meters();
     }
 
-    /// Empty for a cluster of the user's.
+    /// Returns the brokers' data directories; empty for an external cluster.
     List<Path> dataFolders() throws IOException {
         return nodes == null ? List.of() : nodes.dataFolders();
     }
@@ -115,7 +115,8 @@ final class LoadedCluster implements AutoCloseable {
         }
     }
 
-    /// After Ctrl-C the race goes on until the process ends, and must leave no new topic behind.
+    /// Creates a topic unless the cleanup has begun. After Ctrl-C the benchmark keeps running until the JVM exits, and
+    /// must not leave a new topic behind.
     private synchronized void create(Admin.NewTopic topic) throws IOException {
         if (isOver) throw new IOException("the benchmark was stopped");
         topics.add(topic.name());
@@ -144,7 +145,7 @@ final class LoadedCluster implements AutoCloseable {
         }
     }
 
-    /// Returns when the brokers have done the work that follows, so that it counts for no run.
+    /// Deletes a topic and waits for the brokers to become idle, so that the cleanup does not count toward a run.
     void deleteTopic(String topic) throws IOException, InterruptedException {
         deleteWithinQuota(topic);
         topics.remove(topic);
@@ -152,7 +153,7 @@ final class LoadedCluster implements AutoCloseable {
         ProcessMeter.awaitRest(meters());
     }
 
-    /// Creating the topic may have used up a quota on changes of partitions, which must not leave the topic behind.
+    /// Retries a throttled deletion, because creating the topic may have used up the controller mutation quota.
     private void deleteWithinQuota(String topic) throws InterruptedException {
         for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
             try {

@@ -124,7 +124,8 @@ final class MirrorRace {
                     if (round >= 0) figures.add((ProcessMeter.cpuNanos(meters) - before) / (double) bytes);
                 }
             }
-            // The kernel would write the rounds' bytes back at any moment, and hold up both brokers' writes.
+            // Flush now, because a kernel writeback of the earlier rounds could stall both brokers while latency is
+            // measured.
             source.flush();
             target.flush();
             return new Figures(figures, lagMs(producer, topic));

@@ -9,7 +9,8 @@ import moldau.cli.local.Launcher;
 /// How a node of Moldau or of Apache Kafka is formatted and started. Each has the flags of the JVM that its own start
 /// script gives it.
 record NodeSoftware(String name, List<String> format, List<String> start) {
-    /// Deleted topics must leave the disk soon. With no delay at all, Apache Kafka would poll for them.
+    /// Frees the disk space of deleted topics quickly. With a delay of 0, Apache Kafka would poll for them
+    /// continuously.
     static final String QUICK_DELETION = "log.segment.delete.delay.ms=500";
 
     private static final String CLUSTER_ID = "bW9sZGF1LXJhY2UtaWQtMQ";
@@ -37,10 +38,10 @@ record NodeSoftware(String name, List<String> format, List<String> start) {
                 joined(joined(format, "format", "-t", CLUSTER_ID, "-c", settings.toString()), options));
     }
 
-    /// @param prefix a command that runs the node's own in the same process, or nothing
+    /// @param prefix a wrapper such as `ip netns exec NAME` that execs the node's command; may be empty
     Process start(RaceFolder folder, String node, Path settings, List<String> prefix) throws IOException {
         var command = new ProcessBuilder(joined(prefix, joined(start, settings.toString()).toArray(String[]::new)));
-        // Flags that are meant for other nodes on this machine would hold for one side only.
+        // Drop inherited settings meant for other nodes on this machine, because they would affect only one side.
         command.environment().keySet().removeIf(key -> key.startsWith("KAFKA_") || key.equals("JMX_PORT"));
         command.environment().put("KAFKA_OPTS", LoadProcess.STEADY_COMPILERS);
         return folder.startLogged(node, command);

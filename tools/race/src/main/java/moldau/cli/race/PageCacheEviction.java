@@ -43,7 +43,7 @@ final class PageCacheEviction {
     }
 
     private static void evict(Path file) throws IOException {
-        // The kernel drops only pages that are on the disk.
+        // Flush first, because the kernel evicts only clean pages.
         try (FileChannel channel = FileChannel.open(file)) {
             channel.force(false);
         }

@@ -40,7 +40,7 @@ record PeerJars(List<Path> jars) {
                 .hint("to have Maven fetch it", "omit --kafka");
     }
 
-    /// From Maven's repository, once.
+    /// Downloads the jars with Maven, unless they are already cached.
     static PeerJars fetched(Path cache, RaceFolder folder) throws IOException, InterruptedException {
         Path libs = cache.resolve("kafka-" + KAFKA_VERSION).toAbsolutePath();
         Path whole = libs.resolve("complete");

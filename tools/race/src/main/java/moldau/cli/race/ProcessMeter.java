@@ -9,20 +9,20 @@ import java.util.Optional;
 
 /// What a process has used, as Linux tells it under `/proc`.
 record ProcessMeter(long pid) {
-    /// Linux counts in hundredths of a second there, whatever its own tick is.
+    /// `/proc` reports CPU time in hundredths of a second, regardless of the kernel's tick rate.
     private static final long TICK_NANOS = 10_000_000;
-    /// Where the times stand among the fields that follow the name.
+    /// The indexes of `utime` and `stime` among the fields after the process name in `/proc/PID/stat`.
     private static final int USER_FIELD = 11;
     private static final int KERNEL_FIELD = 12;
-    /// Processes rest when together they use less than a tenth of a core for so long.
+    /// Processes count as idle if together they use at most a tenth of a core over this interval.
     private static final int REST_MS = 200;
     private static final int RESTS_AWAITED_MAX = 15;
-    /// Processes are warm when together their compilers use less than a quarter of a core for so long.
+    /// Processes count as warm if their JIT compilers together use at most a quarter of a core over this interval.
     private static final int WARM_MS = 2_000;
     private static final int WARM_LOOKS_MAX = 45;
 
-    /// @param nanos of all threads but the JIT compilers', which a process that runs for days pays once
-    /// @param kernelNanos of those, the kernel's part
+    /// @param nanos the CPU time without the JIT compilers, which are a one-time cost for a long-running process
+    /// @param kernelNanos the part of that time spent in the kernel
     record Cpu(long nanos, long kernelNanos) {
         Cpu since(Cpu before) {
             return new Cpu(nanos - before.nanos, kernelNanos - before.kernelNanos);
@@ -83,7 +83,7 @@ record ProcessMeter(long pid) {
         return all;
     }
 
-    /// Empty for a thread that has ended since it was listed.
+    /// Reads a thread's `stat` file; empty if the thread has ended since it was listed.
     private static Optional<String> stat(Path thread) {
         try {
             return Optional.of(Files.readString(thread.resolve("stat")));
@@ -93,7 +93,7 @@ record ProcessMeter(long pid) {
     }
 
     static Cpu times(String stat) {
-        // A name may hold blanks and brackets itself.
+        // Split after the last parenthesis, because the process name can contain spaces and parentheses.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         long kernel = Long.parseLong(fields[KERNEL_FIELD]) * TICK_NANOS;
         return new Cpu(Long.parseLong(fields[USER_FIELD]) * TICK_NANOS + kernel, kernel);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// machine is not touched.
 final class RabbitNode implements AutoCloseable {
     private static final String NAME = "rabbitmq";
-    /// Debian's script on the PATH would change to the service's user and files.
+    /// Where to look for the server script. Debian's wrapper on the PATH would switch to the service's user and files.
     private static final List<String> PLACES = List.of("/usr/lib/rabbitmq/bin/rabbitmq-server",
             "/usr/local/sbin/rabbitmq-server", "/opt/rabbitmq/sbin/rabbitmq-server");
 
@@ -29,7 +29,7 @@ final class RabbitNode implements AutoCloseable {
         Path home = folder.folder(NAME);
         pidFile = home.resolve("pid");
         int mapperPort = RaceFolder.freePort();
-        // Erlang would start a mapper of ports by itself, as a daemon that outlives the race.
+        // Start epmd explicitly, because Erlang would otherwise start it as a daemon that outlives the benchmark.
         portMapper = folder.startLogged("epmd",
                 new ProcessBuilder("epmd", "-address", "127.0.0.1", "-port", Integer.toString(mapperPort)));
         RacedNode.awaitPort(folder, "epmd", portMapper, mapperPort);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import moldau.cli.race.Heat.Rival;
 import moldau.cli.race.Heat.Unit;
 
-/// Runs the heats: on both sides in turn, round after round, so that what else the machine does hits both.
+/// Runs the benchmarks. The two systems alternate round by round, so that background load affects both alike.
 final class Race {
     private static final String NODE = "Node";
     private static final String MEGABYTES = "MB resident";
@@ -18,16 +18,16 @@ final class Race {
     /// Brokers are measured with the event loops of a small machine, and with those of a machine of 16 cores.
     private static final List<Integer> LOOPS = List.of(1, 8);
 
-    /// @param rounds that count, after `warmUps` that do not
-    /// @param scale of the counts of the heats
+    /// @param rounds the number of measured rounds, which follow `warmUps` unmeasured ones
+    /// @param scale the factor applied to each benchmark's number of records or requests
     record Size(int warmUps, int rounds, double scale) {
         static final Size QUICK = new Size(1, 3, 1);
         static final Size FULL = new Size(2, 5, 3);
     }
 
-    /// A load, what it is told, and the process whose CPU counts.
+    /// One side of a benchmark: the workload's process, its parameters, and the process whose CPU is measured.
     ///
-    /// @param variant what tells this side from our others in the same heat; empty if it is the only one
+    /// @param variant distinguishes several Moldau configurations in one benchmark; empty if there is only one
     private record Side(LoadProcess load, List<String> words, ProcessMeter measured, String variant) {
         Side(LoadProcess load, List<String> words, ProcessMeter measured) {
             this(load, words, measured, "");
@@ -217,9 +217,9 @@ final class Race {
         void run(Heat heat) throws IOException, InterruptedException;
     }
 
-    /// A heat that fails takes its process with it, and so those that would have followed there.
+    /// Runs benchmarks that share a workload process. A failure ends that process, so the remaining ones fail too.
     ///
-    /// @return whether all ran
+    /// @return whether all benchmarks ran
     private boolean runAll(List<Heat> heats, Running running) throws InterruptedException {
         for (int i = 0; i < heats.size(); i++) {
             try {
@@ -261,7 +261,7 @@ final class Race {
         for (int i = 0; i < loads.length; i++) loads[i] = sides.get(i).load().open(sides.get(i).words());
         List<ArrayList<Double>> figures = sides.stream().map(_ -> new ArrayList<Double>()).toList();
         for (int round = -size.warmUps(); round < size.rounds(); round++) {
-            // What the heat before has left to do is not to count for this one.
+            // Wait until the processes are idle, so that leftover work of the previous benchmark is not measured.
             if (round == 0) ProcessMeter.awaitRest(sides.stream().map(Side::measured).toList());
             for (int i = 0; i < loads.length; i++) {
                 Side side = sides.get(i);

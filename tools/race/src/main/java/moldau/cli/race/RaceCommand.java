@@ -84,7 +84,8 @@ public final class RaceCommand {
                 Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each);
     }
 
-    /// They take longer than all other benchmarks together.
+    /// Returns the failover benchmarks that `--only` selects. They are opt-in, because they take longer than all others
+    /// together.
     private static List<NodeFault> faults(Arguments given) {
         return Stream.of(NodeFault.values()).filter(each -> given.has("--only") && isWanted(given, each.id)).toList();
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Where a race keeps its data, and the processes that it has started. Both end with it, also after Ctrl-C; what the
-/// processes said stays.
+/// Owns a benchmark's working directory and child processes, and cleans both up at the end or after Ctrl-C. The
+/// processes' logs are kept.
 final class RaceFolder implements AutoCloseable {
     private final Path work;
     private final Path logs;
@@ -38,7 +38,7 @@ final class RaceFolder implements AutoCloseable {
         return logs.resolve(name + ".log");
     }
 
-    /// A program of the JDK that runs the race.
+    /// Returns the path of a tool of the running JDK, such as `javac`.
     static String tool(String name) {
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
@@ -47,7 +47,7 @@ final class RaceFolder implements AutoCloseable {
         return freePorts(1)[0];
     }
 
-    /// All are held at once, so that they differ.
+    /// Finds free ports. All sockets stay open until the end, so that the ports are distinct.
     static int[] freePorts(int count) throws IOException {
         var sockets = new ArrayList<ServerSocket>();
         try {
@@ -66,7 +66,7 @@ final class RaceFolder implements AutoCloseable {
         return running;
     }
 
-    /// Starts a process of which all goes to the log.
+    /// Starts a process whose standard output and standard error both go to the log.
     Process startLogged(String name, ProcessBuilder process) throws IOException {
         return start(name, process.redirectErrorStream(true).redirectOutput(Redirect.to(log(name).toFile())));
     }
@@ -79,13 +79,14 @@ final class RaceFolder implements AutoCloseable {
         return Files.readAllLines(log(name));
     }
 
-    /// Names a copy of the log, because the race goes on, and the next process of that name overwrites the log itself.
+    /// Returns an exception that points to a copy of the process's log, because the next process of that name
+    /// overwrites the original.
     IOException failed(String name, String how) {
         Path kept = log(name + "-failure-" + failures.incrementAndGet());
         try {
             Files.copy(log(name), kept, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException _) {
-            // A full disk may be the reason for the failure, which must still be told.
+            // The copy can fail on a full disk, but the original failure must still be reported.
             kept = log(name);
         }
         return new IOException(name + " " + how + "; see " + kept);

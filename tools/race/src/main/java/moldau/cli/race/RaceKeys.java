@@ -16,8 +16,8 @@ record RaceKeys(Path store) {
         return new RaceKeys(store);
     }
 
-    /// The path is that from the race's folder, in which all its processes run: a file of settings would have to
-    /// escape some letters of a whole one.
+    /// Returns a node's keystore settings. The path is relative to the benchmark's working directory, because an
+    /// absolute path could need escaping in a properties file.
     List<String> ofNode() {
         return List.of("ssl.keystore.location=keys/" + store.getFileName(), "ssl.keystore.type=PKCS12",
                 "ssl.keystore.password=" + PASSWORD);

@@ -5,14 +5,14 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
-/// What was measured of one thing on both sides, a figure for each round. Less is better, except for a rate.
+/// One row of the report, with each round's figure for both systems. Lower is better, except for throughput.
 ///
 /// @param theirs empty if the other system did not run
-/// @param profile where our time goes; empty if none was taken
-/// @param note what a reader must know to trust the figures; empty if nothing
+/// @param profile a summary of Moldau's CPU profile; empty if none was taken
+/// @param note caveats about the figures; may be empty
 record RaceLine(String section, String peer, String name, String unit, List<Double> ours, List<Double> theirs,
         String profile, String note) {
-    /// What we hold ourselves to, and above which a line of CPU gets a profile.
+    /// The target ratio of Moldau's figure to the other system's. A CPU benchmark above it is profiled.
     static final double GOAL = 0.5;
     static final String RATE_UNIT = "MB/s, higher is better";
 
@@ -53,7 +53,7 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
         return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
     }
 
-    /// The median, with the least and the most where there are several.
+    /// Formats the median, followed by the minimum and maximum if there were several rounds.
     static String figures(List<Double> sorted) {
         if (sorted.isEmpty()) return "not measured";
         if (median(sorted) <= 0) return "too small to measure";

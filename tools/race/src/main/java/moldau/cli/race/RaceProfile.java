@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 /// recorder found running most often. The recording stays beside the logs.
 final class RaceProfile {
     private static final int METHODS_NAMED = 4;
-    /// A round that is nearly all the kernel's leaves a handful, and those say nothing.
+    /// The fewest Java samples that make a meaningful profile. A round spent mostly in the kernel yields only a
+    /// handful.
     private static final int SAMPLES_MIN = 30;
     private static final Pattern HOT_METHOD =
             Pattern.compile("(?:\\w+\\.)*([\\w$]+\\.[\\w$<>]+)\\(.* ([\\d,]+) +([\\d.]+)%");

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
 
-/// What a race found, and how.
+/// The results and the methodology of a benchmark run.
 ///
-/// @param subject what is compared with the peers
+/// @param subject the system that is compared with the others
 /// @param method sentences on the command, the machine and the rounds
-/// @param leftOut why heats have no line
+/// @param leftOut why some benchmarks have no result
 record RaceReport(String subject, List<String> method, List<RaceLine> lines, List<String> leftOut) {
     static final String MOLDAU = "Moldau";
 

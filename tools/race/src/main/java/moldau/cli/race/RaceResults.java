@@ -23,13 +23,13 @@ final class RaceResults {
         onLine.accept(line);
     }
 
-    /// Notes what cannot be measured here.
+    /// Records a skipped benchmark, without failing the command.
     void leaveOut(String what, String why) {
         leftOut.add(what + ": " + why);
         onLeftOut.accept(leftOut.getLast());
     }
 
-    /// Notes what should have been measured, which makes the command fail.
+    /// Records a failed benchmark, which makes the command fail.
     void fail(String what, String why) {
         hasFailures = true;
         leaveOut(what, why);

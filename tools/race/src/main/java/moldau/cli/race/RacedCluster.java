@@ -42,7 +42,7 @@ final class RacedCluster implements AutoCloseable {
         this.folder = folder;
         this.software = software;
         moreSettings = String.join("\n", more);
-        // A relay that took any free port could take one on which a node is about to listen.
+        // Pick the relays' ports together with the nodes', so that no relay takes a port that a node is about to bind.
         int[] ports = RaceFolder.freePorts(4 * NODES);
         for (int i = 0; i < NODES; i++) {
             nodes.add(new Node(i + 1, hosts.get(i), ports[4 * i], ports[4 * i + 1], ports[4 * i + 2],
@@ -79,7 +79,7 @@ final class RacedCluster implements AutoCloseable {
             old.destroy();
             if (!old.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) throw folder.failed(name(each), "did not stop");
             processes.set(each.id - 1, launch(each));
-            // The other nodes may not have heard yet that it was gone, so it is asked itself.
+            // Query the restarted node itself, because the others may not have noticed yet that it was down.
             try (Admin admin = Admin.open(Map.of("bootstrap.servers", each.at(each.port)))) {
                 await("take node " + each.id + " back", () -> admin.describeCluster().brokers().size() == NODES);
             }
@@ -148,7 +148,7 @@ final class RacedCluster implements AutoCloseable {
         }
     }
 
-    /// Returns when every replica is in sync, so that a fault is the only one.
+    /// Waits until every replica is in sync, so that the next fault hits a healthy cluster.
     void awaitInSync() throws IOException, InterruptedException {
         try (Admin admin = admin()) {
             await("bring all replicas in sync",
@@ -165,7 +165,7 @@ final class RacedCluster implements AutoCloseable {
             try {
                 if (condition.getAsBoolean()) return;
             } catch (Refused | Unreachable _) {
-                // Nodes that start refuse connections and know no leaders.
+                // Retry, because starting nodes refuse connections and do not know the leaders yet.
             }
         }
         throw folder.failed(name(nodes.getFirst()), "and its cluster did not " + what + " in time");

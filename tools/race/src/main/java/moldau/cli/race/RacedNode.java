@@ -61,7 +61,7 @@ final class RacedNode {
         return moldau(folder, keys, "moldau");
     }
 
-    /// A node with so many event loops, whatever the machine.
+    /// Creates a Moldau node with a fixed number of event loops, regardless of the machine's cores.
     static RacedNode moldau(RaceFolder folder, RaceKeys keys, int loops) throws IOException {
         return moldau(folder, keys, "moldau-loops-" + loops, "moldau.loops=" + loops);
     }
@@ -110,7 +110,7 @@ final class RacedNode {
                 new Socket(InetAddress.getLoopbackAddress(), port).close();
                 return;
             } catch (IOException _) {
-                // It does not listen yet.
+                // The process is not listening yet, so retry.
             }
         }
         throw folder.failed(name, "did not start in time");
@@ -134,7 +134,7 @@ final class RacedNode {
                 }
             }
 
-            /// The node renames and deletes files meanwhile.
+            /// Ignores missing files, because the running node renames and deletes files during the walk.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
                 if (e instanceof NoSuchFileException) return FileVisitResult.CONTINUE;

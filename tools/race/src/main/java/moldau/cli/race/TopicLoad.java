@@ -6,8 +6,8 @@ import java.util.function.BooleanSupplier;
 import moldau.cli.race.generator.LoadGenerator;
 import moldau.cli.race.generator.Traffic;
 
-/// One kind of traffic on one cluster. Its topic is replaced when it is full, so that the disk that a run needs does
-/// not depend on the run's length or on the machine's speed. The clocks stand still meanwhile.
+/// One kind of traffic on one cluster. Its topic is replaced when it is full, so that disk usage does not depend on the
+/// run's length or the machine's speed. The replacement is not measured.
 final class TopicLoad implements Closeable {
     static final long TOPIC_BYTES_MAX = 1_000_000_000;
 
@@ -38,18 +38,19 @@ final class TopicLoad implements Closeable {
         return usage;
     }
 
-    /// Makes sure of a topic that has room for half of its limit.
+    /// Creates the topic, or replaces it if it holds more than half of [#TOPIC_BYTES_MAX].
     void prepare() throws IOException, InterruptedException {
         if (topicBytes > TOPIC_BYTES_MAX / 2) deleteTopic();
         if (generator != null) return;
         topic = cluster.createTopic(traffic.partitions(), flushes);
         generator = new LoadGenerator(cluster.admin(), topic, traffic);
-        // A partition's first writes create its files and wait for its followers to begin. No run is to count that.
+        // Write before measuring, because a partition's first writes create its files and wait for its followers to
+        // start.
         long bytes = 4L * traffic.partitions() * traffic.recordsPerBatch() * 1024;
         topicBytes = generator.run(LoadGenerator.HIGHEST_RATE, bytes, () -> false).bytes();
     }
 
-    /// Restarts the brokers under a topic that holds records. The next run has the first writes that they see.
+    /// Restarts the brokers while the topic holds records. The next run sends their first writes after the restart.
     void restartBrokers() throws IOException, InterruptedException {
         prepare();
         generator.close();

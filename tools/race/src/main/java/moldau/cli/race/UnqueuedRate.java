@@ -6,9 +6,9 @@ import java.io.IOException;
 /// from large requests, and small ones saturate the brokers much earlier. A latency beyond that point measures the
 /// length of the queue, and flatters the cluster that it is compared with.
 final class UnqueuedRate {
-    /// About 20 batches a second, each of which is through before the next is due.
+    /// The rate for the baseline latency: about 20 batches a second, so that each completes before the next is sent.
     private static final double IDLE_MEGABYTES_PER_SECOND = 0.3;
-    /// Requests queue if the median latency is more than so many times that of the nearly idle cluster.
+    /// Requests count as queuing if the median latency exceeds that of the nearly idle cluster by this factor.
     private static final double SLOWDOWN_MAX = 2;
 
     interface Probe {

@@ -165,7 +165,7 @@ public final class KafkaShareGroups {
         out.println();
     }
 
-    /// Groups of other kinds are not this tool's to delete.
+    /// Deletes a share group, and refuses to delete a group of any other type.
     private void delete(String name) {
         if (all().stream().noneMatch(each -> each.groupId().equals(name))) {
             throw new Refused(Errors.GROUP_ID_NOT_FOUND, "", "Group '" + name + "' is not a share group.");
@@ -185,7 +185,7 @@ public final class KafkaShareGroups {
         out.println();
     }
 
-    /// The format of a column that holds all of these.
+    /// Returns the `printf` format of a column that is wide enough for all of these cells.
     static String column(Stream<String> cells) {
         return "%-" + Math.max(15, cells.mapToInt(String::length).max().orElse(0)) + "s";
     }

@@ -80,7 +80,7 @@ public final class KafkaStreamsGroups {
         }
     }
 
-    /// Which options go together.
+    /// Rejects invalid combinations of options.
     private static void check(Terminal terminal, Arguments given) {
         if (ACTIONS.stream().filter(given::has).count() != 1) {
             throw given.grammar().misused(
@@ -105,7 +105,8 @@ public final class KafkaStreamsGroups {
         Tool.conflicts(given, SOME_INTERNAL, ALL_INTERNAL);
     }
 
-    /// @return false if something cannot be described. What a group refuses is no failure, as Kafka's tool has it
+    /// Runs the chosen action. Returns false only if a group cannot be described. As in Kafka's tool, a change that is
+    /// rejected for one group does not fail the command.
     private boolean act() {
         var names = new TreeSet<>(given.all("--group"));
         if (given.has("--all-groups")) for (ListGroupsResponse.Group each : all()) names.add(each.groupId());
@@ -146,7 +147,8 @@ public final class KafkaStreamsGroups {
         return groups.committed(name).keySet().stream().filter(each -> sources.contains(each.topic())).toList();
     }
 
-    /// What the topology calls internal and is named so: a source may serve as a changelog, and is never deleted.
+    /// Returns the topology's repartition and changelog topics that have the names of internal topics. A source topic
+    /// can serve as a changelog, and is excluded so that it is never deleted.
     private SortedSet<String> internalTopics(String name) {
         var named = new TreeSet<String>();
         var sources = new TreeSet<String>();
@@ -159,7 +161,7 @@ public final class KafkaStreamsGroups {
         return InternalTopics.of(name, List.of(), named);
     }
 
-    /// @return whether all are gone
+    /// Deletes the topics, and returns false as soon as a deletion fails.
     private boolean deleteTopics(String name, SortedSet<String> topics) {
         for (String each : topics) {
             try {
@@ -194,7 +196,7 @@ public final class KafkaStreamsGroups {
     }
 
     private void reset(List<String> names) {
-        // Looked at first, so that a wrong name changes nothing.
+        // Validate the internal topic names before resetting offsets, so that a wrong name changes nothing.
         var doomed = new TreeMap<String, SortedSet<String>>();
         var strange = new TreeSet<>(given.all(SOME_INTERNAL));
         for (String each : names) {

@@ -24,7 +24,7 @@ import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// `kafka-streams-application-reset.sh`: has an application read its input again, and deletes its internal topics.
+/// `kafka-streams-application-reset.sh`: resets a Streams application's input offsets, and deletes its internal topics.
 public final class KafkaStreamsReset {
     private static final List<String> SCENARIOS = List.of(
             "--to-offset", "--to-datetime", "--by-duration", "--to-earliest", "--to-latest", "--from-file",
@@ -106,7 +106,7 @@ public final class KafkaStreamsReset {
         return areAllThere;
     }
 
-    /// Told before anything is changed, so that a wrong name changes nothing.
+    /// Returns the internal topics to delete. It is called before any change, so that a wrong name changes nothing.
     private SortedSet<String> internal(List<String> topics) {
         SortedSet<String> internal = InternalTopics.of(id,
                 admin.groups().list(List.of(), List.of()).stream().map(ListGroupsResponse.Group::groupId).toList(),
@@ -167,7 +167,7 @@ public final class KafkaStreamsReset {
         return existing.containsAll(inputs) && existing.containsAll(between);
     }
 
-    /// Those of the topics that exist; the others are told, each after `label`.
+    /// Returns the partitions of the topics that exist, and prints each missing topic with the prefix `label`.
     private List<TopicPartition> partitions(String kind, String label, List<String> topics, List<String> existing) {
         if (!existing.containsAll(topics)) out.println("Following " + kind + " topics are not found, skipping them");
         var partitions = new ArrayList<TopicPartition>();

@@ -93,7 +93,7 @@ final class StreamsGroupTables {
                 .collect(Collectors.joining("", role + ": ", ""));
     }
 
-    /// Of what members read, and of what the group has offsets for: one that has stopped lags, too.
+    /// Prints the lag of all assigned or committed partitions, so that a stopped group shows its lag too.
     private void offsets() {
         Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(name);
         var partitions = new TreeSet<>(committed.keySet());

@@ -30,9 +30,9 @@ public final class PlanValues {
         return found;
     }
 
-    /// Passes over an unknown field with all that it holds. JSON has no comments, so that is where people park rows.
+    /// Skips an unknown field and its contents. JSON has no comments, so people use such fields to disable entries.
     ///
-    /// @throws Failure if one of the `known` fields was meant
+    /// @throws Failure if `name` looks like a misspelling of one of the `known` fields
     public static void skip(JsonParser json, String name, String... known) {
         Misspelt.check(name, known);
         json.skipChildren();

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Printable;
 
-/// A table as some of Kafka's newer tools print it: columns of one width, and a tab behind each.
+/// A table in the format of Kafka's newer tools: each cell is padded to its column's width and followed by a tab.
 public final class TabbedTable {
     private final List<String[]> rows = new ArrayList<>();
 

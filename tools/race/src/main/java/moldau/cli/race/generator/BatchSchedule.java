@@ -1,10 +1,10 @@
 package moldau.cli.race.generator;
 
-/// When the batches of a run are due. At a fixed rate that does not depend on the brokers: a batch that cannot be sent
-/// stays due, so a stall counts for every batch that it holds up, also after the run's end.
+/// The scheduled send times of a run's batches. At a fixed rate, they do not depend on the brokers, which avoids
+/// coordinated omission: a stall counts for every batch that it delays, even beyond the run's end.
 final class BatchSchedule {
     private final long beganNanos;
-    /// Zero if batches are due whenever they can be sent.
+    /// The time between two batches; zero to send as fast as possible.
     private final double intervalNanos;
     private boolean hasEnded;
     private long endedNanos;
@@ -20,7 +20,7 @@ final class BatchSchedule {
         return intervalNanos > 0;
     }
 
-    /// @param number of the batch among those of all connections, from 0
+    /// Returns a batch's scheduled send time. Batches are numbered from 0 across all connections.
     long dueNanos(long number) {
         return beganNanos + (long) (number * intervalNanos);
     }

@@ -23,7 +23,7 @@ final class BrokerSocket {
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
 
     interface Responses {
-        /// @param body borrowed until the call returns
+        /// @param body the response body, valid only during this call
         void take(WireReader body, short version) throws IOException;
     }
 
@@ -93,7 +93,7 @@ final class BrokerSocket {
         write();
     }
 
-    /// The figures of a run that a broker has throttled would be those of its quota.
+    /// Fails the run if a broker has throttled it, because the result would measure the quota.
     void checkNotThrottled(int throttleTimeMs) throws IOException {
         if (throttleTimeMs <= 0) return;
         throw new IOException("the broker at " + endpoint + " throttled the load, so its quota would be measured;"

@@ -26,7 +26,7 @@ final class DeliveryLedger {
         this.recordsPerBatch = recordsPerBatch;
     }
 
-    /// Enters a batch, and returns its sequence number.
+    /// Records a sent batch, and returns its base sequence number.
     int send(long producerId, int partition, long dueNanos) {
         Account account = accounts.computeIfAbsent(new Key(producerId, partition), _ -> new Account());
         int sequence = account.sentSequence;
@@ -36,7 +36,7 @@ final class DeliveryLedger {
         return sequence;
     }
 
-    /// Strikes out a batch, and returns when it was due.
+    /// Checks that a consumed batch is the next one of its producer, and returns its scheduled send time.
     long read(int partition, Batch batch) throws IOException {
         Account account = accounts.get(new Key(batch.producerId(), partition));
         if (account == null || account.dueNanos.isEmpty() || batch.baseSequence() != account.readSequence

@@ -21,8 +21,7 @@ public final class Latencies {
         return both;
     }
 
-    /// Returns the milliseconds that so many of a thousand batches did not exceed, or NaN if there are too few batches
-    /// for one to be slower.
+    /// Returns a latency percentile in milliseconds, such as p99 for 990; NaN if there are too few batches for it.
     public double percentileMs(int perMille) {
         int rank = (int) Math.ceilDiv((long) count * perMille, 1000);
         if (rank == count) return Double.NaN;

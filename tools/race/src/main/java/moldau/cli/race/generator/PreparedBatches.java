@@ -13,7 +13,7 @@ import moldau.wire.batch.Head;
 /// Batches that are built and compressed once. Only the header changes each time one is sent.
 final class PreparedBatches {
     private static final int RANDOM_BYTES = 1024;
-    /// The places of two fields that [Batch] draws, and has no method to set together.
+    /// The byte offsets of the two timestamps in a batch header. [Batch] has no method that sets both.
     private static final int AT_BASE_TIMESTAMP = 27;
     private static final int AT_MAX_TIMESTAMP = 35;
     private static final String[] EVENTS = {"view", "cart", "paid", "sent"};

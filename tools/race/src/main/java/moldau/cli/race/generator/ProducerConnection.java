@@ -14,7 +14,7 @@ import moldau.wire.message.ProduceResponse;
 /// An idempotent producer with `acks=all` on one connection, which writes to its partitions in turn. Like Kafka's
 /// producer, it puts several batches into a request when several are due. It repeats nothing: an error ends the run.
 final class ProducerConnection {
-    /// Brokers remember so many batches of an idempotent producer.
+    /// Brokers deduplicate only this many recent batches of an idempotent producer.
     private static final int IN_FLIGHT_MAX = 5;
     private static final short ACKS_ALL = -1;
     private static final int TIMEOUT_MS = 30_000;

@@ -6,12 +6,12 @@ import moldau.wire.Errors;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
 
-/// What makes a producer idempotent.
+/// The id and epoch of an idempotent producer.
 record ProducerId(long id, short epoch) {
     private static final int ATTEMPTS_MAX = 600;
     private static final int RETRY_MS = 100;
 
-    /// A broker that has just started has no ids until the controller has given it a block.
+    /// Sends InitProducerId with retries. A new broker has no ids until the controller has allocated it a block.
     static ProducerId from(Admin admin) throws IOException, InterruptedException {
         var request = InitProducerIdRequest.DEFAULT.withTransactionalId(null)
                 .withTransactionTimeoutMs(Integer.MAX_VALUE);

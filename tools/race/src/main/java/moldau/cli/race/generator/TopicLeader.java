@@ -30,7 +30,7 @@ record TopicLeader(Endpoint endpoint, Map<Api, ApiVersionsResponse.ApiVersion> v
         }).toList();
     }
 
-    /// Returns the newest version that both know, as a current client would choose.
+    /// Returns the highest API version that both the broker and the generator support.
     short version(Api api, int oursMax) {
         return (short) Math.min(oursMax, versions.get(api).maxVersion());
     }

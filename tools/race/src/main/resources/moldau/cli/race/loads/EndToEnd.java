@@ -8,8 +8,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.StreamsBuilder;
 
-/// The time from a producer to a consumer at a fixed rate, straight or through a Streams program. It counts from when
-/// a record was due, so that a sender that is held up hides nothing.
+/// Measures end-to-end latency at a fixed rate, directly or through a Streams application. Latency counts from each
+/// record's scheduled send time, which avoids coordinated omission.
 final class EndToEnd implements Load {
     private static final long NANOS_APART = 1_000_000;
 

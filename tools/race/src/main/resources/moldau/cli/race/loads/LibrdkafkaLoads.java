@@ -95,7 +95,7 @@ final class LibrdkafkaLoads {
     }
 
     private static final class Consumer implements Load {
-        /// As many as a poll of Kafka's consumer returns.
+        /// Matches the default `max.poll.records` of Kafka's consumer.
         private static final int POLL_RECORDS = 500;
 
         private final Producing prepared;

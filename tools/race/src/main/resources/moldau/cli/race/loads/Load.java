@@ -1,6 +1,6 @@
-/// One kind of work in a process that stays warm. It is done round after round, or runs by itself and is asked.
+/// A workload in a long-lived, warm JVM. It either runs in measured rounds, or runs continuously and answers queries.
 interface Load {
-    /// The part of a round that counts. Both calls return when the race has read its meters.
+    /// Marks the start and end of a round's measured part. Both calls block until the benchmark has read the CPU times.
     interface Marks {
         void from();
 
@@ -16,6 +16,6 @@ interface Load {
         throw new UnsupportedOperationException("This load takes no questions");
     }
 
-    /// Also takes away what the load has made, so that a race needs little disk.
+    /// Stops the workload and deletes the topics that it has created, which keeps disk usage low.
     void close() throws Exception;
 }

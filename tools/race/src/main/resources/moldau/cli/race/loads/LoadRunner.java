@@ -28,7 +28,7 @@ final class LoadRunner implements Load.Marks {
     /// Ends the process when the input ends.
     static void serve(Opener opener) {
         var runner = new LoadRunner(opener);
-        // What a library prints must not pass for an answer.
+        // Standard output carries the replies to the benchmark, so library output is redirected to standard error.
         System.setOut(System.err);
         try {
             for (String order; (order = runner.orders.readLine()) != null;) runner.obey(order.split("\t"));

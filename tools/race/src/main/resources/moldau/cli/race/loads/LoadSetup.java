@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/// What a load is told, and the clients and topics that it makes of that. A key with a dot is a setting of its clients.
+/// A workload's parameters, and a factory for its clients and topics. Parameters with a dot are client settings.
 final class LoadSetup {
     static final Duration POLL = Duration.ofMillis(500);
     static final String[] KEYS = IntStream.range(0, 1024).mapToObj(each -> "user-" + each).toArray(String[]::new);
@@ -24,7 +24,7 @@ final class LoadSetup {
     private final Map<String, String> given;
     private final List<String> topics = new ArrayList<>();
     private final AtomicReference<Exception> failure = new AtomicReference<>();
-    /// For each record that is sent: a figure for records that were refused would be none.
+    /// The callback for every send. It records failures, because a round with rejected records would be invalid.
     final Callback checked = (_, why) -> {
         if (why != null) failure.set(why);
     };

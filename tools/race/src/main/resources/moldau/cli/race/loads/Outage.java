@@ -124,7 +124,7 @@ final class Outage implements Load {
         patiently(() -> consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))));
     }
 
-    /// A client that asks a silent node twice runs into the timeout of its call, which may then be repeated.
+    /// Retries a call that times out, as happens when the client sends two requests to an unresponsive node.
     private static void patiently(Runnable call) {
         while (true) {
             try {

@@ -8,7 +8,7 @@ import java.util.concurrent.Semaphore;
 
 /// What [Queueing] does, on a quorum queue of RabbitMQ. Confirmations and acknowledgements come in bulk there too.
 final class RabbitQueueing implements Load {
-    /// As many as a poll of a share consumer takes.
+    /// The prefetch count, which matches the number of records in one poll of a share consumer.
     private static final int IN_HAND = 500;
     private static final int ACKNOWLEDGED_AT_ONCE = 100;
     private static final int CONFIRMED_AT_ONCE = 1000;

@@ -30,7 +30,7 @@ final class Streaming implements Load {
         results = setup.topic("results", PARTITIONS);
     }
 
-    /// An application that starts at once and whose state goes with the race's folder.
+    /// Starts a Streams application whose state is stored in the benchmark's temporary directory.
     static KafkaStreams started(LoadSetup setup, StreamsBuilder program) {
         var settings = new Properties();
         String text = Serdes.StringSerde.class.getName();
@@ -44,7 +44,7 @@ final class Streaming implements Load {
     private void fill(int count) throws Exception {
         var random = new Random(1);
         long firstMs = System.currentTimeMillis() - count / VIEWS_A_MILLISECOND;
-        // A small buffer, so that the peak of this process's memory is the program's.
+        // The producer's buffer is small, so that this process's peak memory reflects the Streams application.
         try (var producer = setup.producer("batch.size", "200000", "buffer.memory", "4000000")) {
             for (int i = 0; i < PARTITIONS; i++) producer.send(new ProducerRecord<>(views, i, firstMs, "u0", "web /"));
             setup.flush(producer);
@@ -76,7 +76,7 @@ final class Streaming implements Load {
         program(builder, counted).to(results);
         try (KafkaStreams streams = started(setup, builder)) {
             last.get();
-            // Results that are still in a cache are stored and sent only now, and the two sides hold different amounts.
+            // Closing is measured too, because it flushes the caches, and the two libraries cache different amounts.
             streams.close();
             marks.to(Double.NaN);
             streams.cleanUp();

@@ -10,7 +10,7 @@ final class Transacting implements Load {
     Transacting(LoadSetup setup) throws Exception {
         this.setup = setup;
         topic = setup.topic("transact", setup.number("partitions"));
-        // A transaction that begins before the last one's markers are written is sent back, and would wait 100 ms.
+        // A transaction that begins before the previous markers are written must be retried, by default after 100 ms.
         producer = setup.producer("transactional.id", setup.name("race"), "retry.backoff.ms", "2");
         producer.initTransactions();
     }

@@ -1,13 +1,13 @@
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// How long the calls of one kind have waited since a failure. A call goes by the time at which it was due, so that a
-/// caller that is held up hides nothing.
+/// Tracks the latency of one kind of call since a failure. Latency counts from each call's scheduled time, which avoids
+/// coordinated omission.
 final class Waits {
     private static final long SECOND = 1_000_000_000;
-    /// A quarter of the delay of a late follower, and far more than a healthy write takes.
+    /// The threshold for a slow call: a quarter of a late follower's delay, and far more than a healthy write takes.
     private static final long SLOW_NANOS = SECOND / 4;
-    /// A cluster has recovered when calls have been quick for so long.
+    /// The cluster counts as recovered this long after its slowest call has ended, unless a slow call is pending.
     private static final long QUICK_NANOS = 3 * SECOND;
 
     private static final class Second {

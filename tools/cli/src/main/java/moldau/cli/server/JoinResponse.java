@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a node gets for its token.
+/// The response to a node that redeems a join token.
 ///
-/// @param authority the certificate to know the others by
-/// @param certificate its own
-/// @param brokers where a broker listens for others, as `host:port`
-/// @param shared settings that are the same at all nodes
-/// @param user `sasl.jaas.config` of the first user, for commands beside the new node; may be empty
-record Welcome(String authority, String certificate, String brokers, Map<String, String> shared, String user) {
+/// @param authority the CA's certificate
+/// @param certificate the new node's certificate
+/// @param brokers the `host:port` of an inter-broker listener
+/// @param shared the settings that must be equal on all nodes
+/// @param user the admin's `sasl.jaas.config`, for commands run on the new node; may be empty
+record JoinResponse(String authority, String certificate, String brokers, Map<String, String> shared, String user) {
     private static final int SETTINGS_MAX = 100;
 
     void write(DataOutputStream out) throws IOException {
@@ -28,7 +28,7 @@ record Welcome(String authority, String certificate, String brokers, Map<String,
         }
     }
 
-    static Welcome read(DataInputStream in) throws IOException {
+    static JoinResponse read(DataInputStream in) throws IOException {
         String authority = in.readUTF();
         String certificate = in.readUTF();
         String brokers = in.readUTF();
@@ -37,11 +37,11 @@ record Welcome(String authority, String certificate, String brokers, Map<String,
         int count = in.readInt();
         if (count < 0 || count > SETTINGS_MAX) throw new IOException("the response is malformed");
         for (int i = 0; i < count; i++) shared.put(in.readUTF(), in.readUTF());
-        return new Welcome(authority, certificate, brokers, shared, user);
+        return new JoinResponse(authority, certificate, brokers, shared, user);
     }
 
     @Override
     public String toString() {
-        return "Welcome[brokers=" + brokers + "]";
+        return "JoinResponse[brokers=" + brokers + "]";
     }
 }

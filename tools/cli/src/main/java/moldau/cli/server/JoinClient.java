@@ -19,8 +19,8 @@ import javax.net.ssl.X509TrustManager;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// A node with a token on its way into a secure cluster: the other end of [Invitations].
-final class Invited {
+/// The client side of [Invitations]: redeems a join token for a certificate of a secure cluster.
+final class JoinClient {
     private static final int WAIT_MS_MAX = 10_000;
     private static final String REFUSED = "M-2027 NOT_INVITED";
     private static final String ANOTHER = "moldau server invite";
@@ -28,8 +28,8 @@ final class Invited {
     private final String host;
     private final int port;
 
-    /// @param at `host:port`, as the invitation says
-    Invited(String at) {
+    /// @param at the `host:port` that `moldau server invite` prints
+    JoinClient(String at) {
         int colon = at.lastIndexOf(':');
         if (colon < 1 || !at.substring(colon + 1).matches("[0-9]{1,5}")) {
             throw Failure.usage("--secure --join needs the address that `moldau server invite` prints, not '" + at
@@ -40,12 +40,14 @@ final class Invited {
         this.port = Integer.parseInt(at.substring(colon + 1));
     }
 
-    /// What was agreed on.
+    /// The result of redeeming a join token.
     ///
-    /// @param address of this machine, for which its certificate is
-    record Accepted(Welcome welcome, String address) {}
+    /// @param address this machine's address, for which the certificate was issued
+    record Accepted(JoinResponse welcome, String address) {}
 
-    /// @param listen where this node will listen; empty for its address on the way to the other
+    /// Sends the token and the public key to the inviting node, and returns its response.
+    ///
+    /// @param listen the host on which this node will listen; empty for the local address of this connection
     Accepted come(JoinToken token, String listen, KeyPair keys) {
         if (!Instant.now().isBefore(token.ends())) {
             throw refused("the join token expired at " + token.ends());
@@ -67,7 +69,8 @@ final class Invited {
         }
     }
 
-    private static Welcome ask(SSLSocket socket, JoinToken token, String address, KeyPair keys) throws IOException {
+    private static JoinResponse ask(SSLSocket socket, JoinToken token, String address, KeyPair keys)
+            throws IOException {
         var out = new DataOutputStream(socket.getOutputStream());
         out.writeUTF(Invitations.GREETING);
         out.writeByte(token.secret().length);
@@ -79,7 +82,7 @@ final class Invited {
         out.flush();
         var in = new DataInputStream(socket.getInputStream());
         if (!in.readBoolean()) throw refused(in.readUTF());
-        return Welcome.read(in);
+        return JoinResponse.read(in);
     }
 
     private static Failure refused(String why) {
@@ -89,15 +92,15 @@ final class Invited {
     private static SSLContext context(JoinToken token) {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(null, new TrustManager[] {new Known(token.authority())}, null);
+            context.init(null, new TrustManager[] {new PinnedCa(token.authority())}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
     }
 
-    /// Trusts one authority, of which it knows the print only.
-    private record Known(byte[] print) implements X509TrustManager {
+    /// Trusts only the CA whose certificate has this fingerprint.
+    private record PinnedCa(byte[] print) implements X509TrustManager {
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String kind) throws CertificateException {
             X509Certificate authority = chain[chain.length - 1];

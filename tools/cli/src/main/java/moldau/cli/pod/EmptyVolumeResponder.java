@@ -10,14 +10,14 @@ import java.nio.charset.StandardCharsets;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Answers in the place of a node that cannot start before it knows the cluster's id. The first pod draws that id only
-/// after every controller has said that it has no metadata, so without this both would wait for ever.
-final class EmptyVolumeSign implements AutoCloseable {
+/// Serves a stub `/metrics` that reports an empty metadata log while this pod waits for the cluster id. The first pod
+/// generates that id only after every controller has reported an empty log, so without the stub they would deadlock.
+final class EmptyVolumeResponder implements AutoCloseable {
     private static final int TIMEOUT_MS = 2_000;
 
     private final ServerSocket listener;
 
-    EmptyVolumeSign(String host, int port) {
+    EmptyVolumeResponder(String host, int port) {
         try {
             listener = new ServerSocket();
             listener.setReuseAddress(true);
@@ -39,7 +39,7 @@ final class EmptyVolumeSign implements AutoCloseable {
             try (Socket caller = listener.accept()) {
                 answer(caller);
             } catch (IOException _) {
-                // A caller that got no answer asks again.
+                // The error can be ignored, because the other pod retries its request.
             }
         }
     }
