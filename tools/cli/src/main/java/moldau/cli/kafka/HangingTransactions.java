@@ -53,7 +53,7 @@ final class HangingTransactions {
         String topic = given.get("--topic", null);
         if (given.has("--partition")) return List.of(new TopicPartition(topic, given.integer("--partition", 0)));
         List<MetadataResponse.Topic> topics =
-                topic == null ? cluster.admin().topics() : List.of(cluster.admin().topic(topic));
+                topic == null ? cluster.admin().topics() : List.of(cluster.topic(topic));
         var found = new ArrayList<TopicPartition>();
         for (MetadataResponse.Topic each : topics) {
             for (var partition : each.partitions()) {
