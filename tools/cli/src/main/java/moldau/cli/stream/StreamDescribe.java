@@ -52,7 +52,7 @@ final class StreamDescribe {
         Census census = application.census();
         terminal.out().println(application.id() + ": " + application.state() + ", instances "
                 + census.processes().size() + ", threads " + census.threads() + ", tasks " + tasks
-                + ", lag " + TaskRow.lag(TaskRow.inputs(cluster, application).values()));
+                + ", lag " + InputLag.of(TaskRow.inputs(cluster, application).values()));
         if (!application.stores().isEmpty()) {
             terminal.out().println("stores: " + String.join(", ", application.stores()));
         }
@@ -97,7 +97,8 @@ final class StreamDescribe {
         application.subTopologies().forEach((id, each) -> {
             List<TaskRow> own = tasks.stream().filter(task -> task.id().subtopology() == id).toList();
             table.row(id, each.tasks(), own.stream().mapToInt(task -> task.copies().size()).sum(),
-                    own.stream().mapToLong(task -> TaskRow.lag(task.inputs())).sum(), String.join(", ", each.topics()));
+                    InputLag.of(own.stream().flatMap(task -> task.inputs().stream()).toList()),
+                    String.join(", ", each.topics()));
         });
         table.print(terminal.out());
     }
@@ -106,7 +107,7 @@ final class StreamDescribe {
         var table = new Table("TASK", "LAG", "STATE", "RUNS AT", "COPIES AT", "READS");
         for (TaskRow each : tasks) {
             String copies = each.copies().stream().map(StreamDescribe::place).collect(Collectors.joining(", "));
-            table.row(each.id(), TaskRow.lag(each.inputs()),
+            table.row(each.id(), InputLag.of(each.inputs()),
                     each.filling() == null ? "runs" : each.filling().percent() + "%",
                     place(each.runner()), copies.isEmpty() ? "-" : copies,
                     each.inputs().stream().map(row -> row.partition().toString()).collect(Collectors.joining(", ")));
@@ -125,7 +126,7 @@ final class StreamDescribe {
                 .put("endpoint", task.runner().endpoint().isEmpty() ? null : task.runner().endpoint());
         json.beginList("copies");
         for (Census.Process each : task.copies()) json.add(each.id().toString());
-        json.endList().put("lag", TaskRow.lag(task.inputs()));
+        json.endList().put("lag", InputLag.of(task.inputs()).records());
         if (task.filling() != null) {
             json.put("restoreLeft", task.filling().left()).put("restoreAll", task.filling().all());
             if (task.filling().leftMs() != Filling.UNKNOWN) json.put("restoreLeftMs", task.filling().leftMs());

@@ -30,11 +30,11 @@ final class StreamList {
             }
             int instances = each.census().processes().size();
             int tasks = each.census().tasks().size();
-            long lag = TaskRow.lag(TaskRow.inputs(cluster, each).values());
+            InputLag lag = InputLag.of(TaskRow.inputs(cluster, each).values());
             if (output.equals("json")) {
                 terminal.out().println(new Json().begin().put("application", each.id()).put("state", each.state())
                         .put("instances", instances).put("threads", each.census().threads())
-                        .put("tasks", tasks).put("lag", lag).end());
+                        .put("tasks", tasks).put("lag", lag.records()).end());
             } else {
                 table.row(each.id(), each.state(), instances, each.census().threads(), tasks, lag);
             }

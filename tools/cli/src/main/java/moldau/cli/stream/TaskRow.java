@@ -50,11 +50,4 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
         }
         return inputs;
     }
-
-    /// Returns the total lag of these partitions.
-    static long lag(Collection<GroupRow> inputs) {
-        long lag = 0;
-        for (GroupRow each : inputs) lag += Math.max(0, each.lag());
-        return lag;
-    }
 }
