@@ -29,6 +29,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-analytics</artifactId></dependency>
     <!-- Built with the others, and not on the class path: it puts its jars into lib/s3. -->

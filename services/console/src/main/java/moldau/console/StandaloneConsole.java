@@ -13,6 +13,7 @@ import moldau.http.CallerClients;
 import moldau.http.HttpListener;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.status.BrokerMake;
 
 /// The console of `moldau console`, which is a client of any Kafka cluster and acts as the user who started it.
 ///

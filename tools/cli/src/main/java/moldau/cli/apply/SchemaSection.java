@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.store.SubjectNames;
+import moldau.status.BrokerMake;
 
 /// The section `schemas`: compatibility levels, and the versions that subjects must have.
 final class SchemaSection implements FileSection {
@@ -50,7 +51,7 @@ final class SchemaSection implements FileSection {
         scopes.keySet().forEach(rehearsal::setLevel);
         scopes.keySet().forEach(rehearsal::registerAll);
         if (prunes) section.find(SUBJECTS).filter(YamlValue::isMap).ifPresent(rehearsal::deleteUnlisted);
-        if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && cluster.lacksMoldauBrokers()) {
+        if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && BrokerMake.isOtherKafka(cluster.admin())) {
             throw section.problem("these brokers have no built-in schema registry: name one with --registry");
         }
         return rehearsal.plan();

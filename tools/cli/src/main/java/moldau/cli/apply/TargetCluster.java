@@ -1,6 +1,5 @@
 package moldau.cli.apply;
 
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.backup.ClusterState;
@@ -8,7 +7,6 @@ import moldau.backup.Inventory;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.Unreachable;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
@@ -25,17 +23,6 @@ record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<S
     /// The inventory's notes are dropped, because they speak of what a backup would lack.
     ClusterState read(StateKind kind) {
         return new Inventory(admin(), _ -> { }).read(Set.of(kind));
-    }
-
-    /// Only Moldau's brokers know the type of Moldau's settings. Returns false if they cannot be asked.
-    boolean lacksMoldauBrokers() {
-        try {
-            return admin().describeCluster().brokers().stream().map(each -> Integer.toString(each.brokerId()))
-                    .flatMap(id -> admin().configs(Admin.BROKER, id, List.of("moldau.durability")).stream())
-                    .noneMatch(each -> each.configType() > 0);
-        } catch (Refused | Unreachable _) {
-            return false;
-        }
     }
 
     /// The protocol has no dry run for users and ACLs, so this asks for the permission that they need.

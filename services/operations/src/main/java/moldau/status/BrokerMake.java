@@ -1,4 +1,4 @@
-package moldau.console;
+package moldau.status;
 
 import java.util.List;
 import moldau.client.Admin;
@@ -6,15 +6,15 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.message.DescribeClusterResponse;
 
-/// Tells a cluster without Moldau's brokers, for which the console leaves out Moldau's own features.
-final class BrokerMake {
+/// Recognizes a cluster without Moldau's brokers, which lacks features such as the built-in registry.
+public final class BrokerMake {
     /// Each release of Moldau has this setting, with a default.
     private static final List<String> OWN_SETTING = List.of("moldau.durability");
 
     private BrokerMake() {}
 
     /// Blocks. Returns false if it cannot be told, as for a user who may not read the brokers' settings.
-    static boolean isOtherKafka(Admin admin) {
+    public static boolean isOtherKafka(Admin admin) {
         try {
             for (DescribeClusterResponse.Broker each : admin.describeCluster().brokers()) {
                 var found = admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), OWN_SETTING);
