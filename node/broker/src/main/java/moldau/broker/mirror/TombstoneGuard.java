@@ -114,7 +114,8 @@ final class TombstoneGuard {
         }
         if (recountOffset < firstEnd) return true;
         isRecountPending = recounted != copied;
-        // A stopped partition goes on asking, and must name an offset that the source has.
+        // After a failed recount, the stopped partition keeps fetching at this offset, so it must be in range at the
+        // source.
         recountOffset = firstEnd;
         return !isRecountPending;
     }

@@ -12,7 +12,8 @@ final class RecordPlaces {
     /// A compressed batch is unpacked again for each of its records, so it has to be small.
     private static final int PACKED_RECORDS_MAX = 256;
     private static final int PACKED_BYTES_MAX = 256 << 10;
-    /// Finding a smaller record in the log costs far more than keeping it.
+    /// A record of at most this size is copied into memory if there is room, because reading it from the log again
+    /// costs far more.
     private static final int SMALL_RECORD_BYTES = 128;
 
     /// Where the bytes of a batch are.

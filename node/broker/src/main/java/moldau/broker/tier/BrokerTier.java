@@ -147,8 +147,9 @@ public final class BrokerTier {
         return id.isReserved() ? newSegmentId() : id;
     }
 
-    /// The partitions of earlier topics whose segments an empty one takes over (`moldau.remote.restore`). A topic that
-    /// was restored before lies in several folders.
+    /// Returns the partitions whose remote segments `of` adopts if it is empty: those with the same topic name and
+    /// index, under the earlier topic ids in `moldau.remote.restore`. A topic that was restored before has one folder
+    /// for each id.
     List<TieredId> restoreSources(TieredId of) {
         var all = new ArrayList<TieredId>();
         for (String folder : settings.get(TieringSettings.MOLDAU_REMOTE_RESTORE)) {

@@ -36,7 +36,7 @@ final class ConnectStatuses {
     /// @param worker the host and port of the worker that has reported the status
     /// @param trace the stack trace of a failure, or empty
     record Status(String state, String worker, long generation, String trace) {
-        /// A worker that has lost a task may say so only after another worker has reported that it runs the task.
+        /// The old worker's UNASSIGNED can arrive after the new worker's RUNNING.
         private boolean isOutdatedBy(Status earlier) {
             return state.equals("UNASSIGNED") && earlier.state.equals("RUNNING") && !worker.equals(earlier.worker)
                     && earlier.generation >= generation;

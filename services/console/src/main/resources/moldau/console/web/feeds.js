@@ -20,8 +20,9 @@ const feeds = new Set();
  */
 let presence = null;
 let channel = null;
-/** The id of the stream, and whether this page carries it. */
+/** The id of the event stream that all tabs share, APART, or null. */
 let stream = null;
+/** Whether this tab holds the connection, and forwards its events to the other tabs. */
 let isCarrier = false;
 
 const ignore = () => {};

@@ -9,7 +9,7 @@ public final class ShellWords {
         return quoted(terminal.environment().getOrDefault("MOLDAU_COMMAND", "moldau"));
     }
 
-    /// Adds quotes only where a shell needs them.
+    /// Single-quotes a word that is empty or has anything but letters, digits and `/._-+@:,`.
     public static String quoted(String word) {
         boolean isPlain = word.chars().allMatch(c -> Character.isLetterOrDigit(c) || "/._-+@:,".indexOf(c) >= 0);
         return isPlain && !word.isEmpty() ? word : "'" + word.replace("'", "'\\''") + "'";

@@ -59,7 +59,7 @@ final class TopicLoad implements Closeable {
         generator = new LoadGenerator(cluster.admin(), topic, traffic);
     }
 
-    /// Runs on the topic that [#prepare] has left, and ends early if that is full.
+    /// Runs the load on the topic from [#prepare] until `isOver`, or until the topic holds [#TOPIC_BYTES_MAX].
     ClusterUsage runUntil(double bytesPerSecond, BooleanSupplier isOver) throws IOException, InterruptedException {
         // The buffers of closed connections could otherwise force a full collection, and so a pause, within the run.
         System.gc();

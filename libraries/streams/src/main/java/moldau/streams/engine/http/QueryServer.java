@@ -144,7 +144,8 @@ public final class QueryServer implements AutoCloseable {
                 refuse(request, response, 503, moved.getMessage() + ": try again", callback);
             } catch (Exception failure) {
                 if (response.isCommitted()) {
-                    // The client has disconnected during the response.
+                    // The response has begun, so no error status can be sent. The client may have disconnected, or
+                    // reading or decoding the changelog may have failed.
                     callback.failed(failure);
                     return true;
                 }
