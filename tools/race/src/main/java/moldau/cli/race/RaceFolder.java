@@ -99,8 +99,9 @@ final class RaceFolder implements AutoCloseable {
         process.onExit().join();
     }
 
-    /// Deletes a directory with all that it holds, if it exists.
-    static void delete(Path directory) throws IOException {
+    /// Deletes a directory with all that it holds, if it exists. Calls take turns, because after an interrupt both the
+    /// shutdown hook and the benchmark itself delete the nodes' directories.
+    static synchronized void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) return;
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
