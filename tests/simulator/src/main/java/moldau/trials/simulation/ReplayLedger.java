@@ -24,6 +24,7 @@ import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartition;
 import moldau.state.share.StateAnswer;
 import moldau.state.share.StateQuestion;
+import moldau.trials.wild.WildCluster;
 import moldau.wire.batch.Batch;
 
 /// A replay equals the live state (I57). At random moments, one state machine of each kind is built afresh from the
@@ -130,6 +131,10 @@ final class ReplayLedger implements Witness {
     }
 
     private Object replay(Machine machine, ObservedCoordinator<?> coordinator) {
+        // Ageing produces records straight into the coordinators' logs, which they load only at the restart after it.
+        boolean isAgeing = stage.profile().shape().focus() == Focus.OLD
+                && !stage.reached().counts().containsKey(WildCluster.HAS_AGED);
+        if (isAgeing) return null;
         List<Batch> batches = whole(read(machine, coordinator.partition()), coordinator.partition().log());
         return batches == null ? null : coordinator.replay(batches);
     }

@@ -152,7 +152,7 @@ final class Ageing {
             }
             client.vanish(false);
             cluster.whileAllAreDown(() -> replicas.forEach(Replica::move));
-            cluster.reached("the cluster has aged");
+            cluster.reached(WildCluster.HAS_AGED);
             then.run();
         });
     }

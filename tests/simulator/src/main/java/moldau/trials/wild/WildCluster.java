@@ -13,6 +13,9 @@ import moldau.state.cluster.TopicImage;
 
 /// The cluster of a run, as far as this package needs it. Every node is a broker, and their ids begin at 1.
 public interface WildCluster {
+    /// The state that an old cluster reaches when all its nodes have restarted with the records of its ageing.
+    String HAS_AGED = "the cluster has aged";
+
     /// A node that serves, and the process that it runs in.
     record Running(Node node, SimWorld world) {}
 
