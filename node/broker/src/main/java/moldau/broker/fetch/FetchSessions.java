@@ -55,6 +55,7 @@ final class FetchSessions {
         }
         if (epoch == INITIAL_EPOCH) {
             if (id != 0) remove(sessions.get(id));
+            if (follower) forgetDisconnectedFollowers();
             if (size == 0 || !makeRoom(follower, size, nowMs)) return new Found.Sessionless();
             var session = new FetchSession(freshId(), byId, follower, nowMs);
             sessions.put(session.id, session);
@@ -119,6 +120,13 @@ final class FetchSessions {
         sessions.values().stream().filter(each -> !each.privileged && each.client.isGone() && isIdle(each, nowMs))
                 .toList().forEach(this::remove);
         return sessions.values().stream().anyMatch(each -> !each.privileged);
+    }
+
+    /// A follower opens a new session after it has lost its connection. Followers' sessions are charged to no budget,
+    /// so the old ones must not pile up, with their watches, until the cache is full.
+    private void forgetDisconnectedFollowers() {
+        sessions.values().stream().filter(each -> each.privileged && each.client.isGone()).toList()
+                .forEach(this::remove);
     }
 
     private boolean isIdle(FetchSession session, long nowMs) {

@@ -37,6 +37,17 @@ class FetchSessionsTest {
     }
 
     @Test
+    void aFollowersNewSessionEndsThoseWhoseConnectionsHaveClosed() {
+        var first = (Found.Opened) sessions.find(0, 0, true, true, 1, nowMs);
+        first.session().client.end();
+
+        sessions.find(0, 0, true, true, 1, nowMs);
+        assertEquals(1, sessions.count());
+        sessions.find(0, 0, true, true, 1, nowMs);
+        assertEquals(2, sessions.count());
+    }
+
+    @Test
     void anUnknownSessionIsRefused() {
         assertEquals(refused(Errors.FETCH_SESSION_ID_NOT_FOUND), sessions.find(77, 1, true, false, 0, nowMs));
     }
