@@ -65,7 +65,7 @@ class TransactionMachineTest {
                 Arguments.of("what was given up leaves its sequence numbers to the next transaction",
                         "if (isAnnounced && (unsettled > 0 || !offsets.isEmpty())) isEpochSpoilt = true;", ""),
                 Arguments.of("an abort says ok after a commit whose result was not heard",
-                        "if (unheard != null) {", "if (running != null) {"),
+                        "if (unreportedCall != null) {", "if (running != null) {"),
                 Arguments.of("a producer whose transaction timed out is dead",
                         "return error == Errors.PRODUCER_FENCED ||",
                         "return error == Errors.INVALID_PRODUCER_EPOCH || error == Errors.PRODUCER_FENCED ||"),
