@@ -62,7 +62,7 @@ public final class StoredBatches {
     public Fetched fetch(long offset) {
         return leader.ask(at -> {
             Fetched fetched = fetch(at, offset, FETCH_WAIT_MS, links.requestTimeoutMs());
-            if (fetched.reaches(offset)) return fetched;
+            if (fetched != null && fetched.reaches(offset)) return fetched;
             throw withheld(offset);
         });
     }
@@ -71,15 +71,24 @@ public final class StoredBatches {
     ///
     /// @throws Unreachable if the broker is silent, or holds the records back because of a quota
     public Fetched fetchOnce(int broker, long offset, long timeoutMs) {
-        Fetched fetched = fetch(links.broker(broker), offset, 0, timeoutMs);
-        if (offset < fetched.highWatermark && !fetched.reaches(offset)) throw withheld(offset);
-        return fetched;
+        return fetchFrom(broker, offset, timeoutMs, 1);
+    }
+
+    /// As [#fetchOnce], but repeats a fetch that a quota has left empty. The connection waits out the throttle time
+    /// before it sends the next request.
+    public Fetched fetchFrom(int broker, long offset, long timeoutMs, int attempts) {
+        for (int attempt = 0; attempt < attempts; attempt++) {
+            Fetched fetched = fetch(links.broker(broker), offset, 0, timeoutMs);
+            if (fetched != null && (offset >= fetched.highWatermark || fetched.reaches(offset))) return fetched;
+        }
+        throw withheld(offset);
     }
 
     private Unreachable withheld(long offset) {
         return new Unreachable("the leader of " + partition + " returns no records from offset " + offset);
     }
 
+    /// @return null if the response lacks the partition
     private Fetched fetch(Endpoint at, long offset, int waitMs, long timeoutMs) {
         var wanted = FetchRequest.Partition.DEFAULT.withPartition(partition.partition()).withFetchOffset(offset)
                 .withPartitionMaxBytes(FETCH_BYTES);
@@ -91,7 +100,8 @@ public final class StoredBatches {
         Refused.check(response.errorCode(), "partition " + partition, null);
         // Apache Kafka gives a client that is over its quota no topics at all.
         FetchResponse.Partition found = response.responses().stream().flatMap(each -> each.partitions().stream())
-                .findFirst().orElseThrow(() -> withheld(offset));
+                .findFirst().orElse(null);
+        if (found == null) return null;
         Refused.check(found.errorCode(), "partition " + partition, null);
         return new Fetched(found.records() == null ? ByteBuffer.allocate(0) : found.records(), found.highWatermark(),
                 found.logState());

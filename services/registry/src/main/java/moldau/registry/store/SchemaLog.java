@@ -38,6 +38,8 @@ final class SchemaLog {
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
     /// The timeout of one request, so that a retry can go to a new leader if this one hangs.
     private static final int ANSWER_MS = 5_000;
+    /// A request quota throttles for at most a second at a time, and remembers eleven seconds by default.
+    private static final int THROTTLED_FETCHES_MAX = 12;
     private static final int REPLICAS = 3;
     private static final String POLICY = "cleanup.policy";
 
@@ -138,7 +140,7 @@ final class SchemaLog {
 
     Stretch read(Place place, long from) {
         Batches batches = new StoredBatches(admin.get(), PARTITION, place.topicId)
-                .fetchOnce(place.leader, from, ANSWER_MS).batches();
+                .fetchFrom(place.leader, from, ANSWER_MS, THROTTLED_FETCHES_MAX).batches();
         var read = new ArrayList<SchemaRecord>();
         long next = from;
         while (batches.next()) {
