@@ -57,6 +57,9 @@ class SecureJoinTest {
             refused(stranger, at, changed(tokens.getFirst(), AUTHORITY),
                     "does not belong to the cluster that the join token is for");
             refused(stranger, at, "let me in", "this is not a valid join token");
+            // The token outlasts this mistake, and admits the second node below.
+            Said taken = second.run(tokens.getFirst(), "--secure", "--join", at, "--port", at.split(":")[1]);
+            assertTrue(taken.text().contains("already in use"), taken.text());
 
             startNode(second, tokens.getFirst(), "--join", at).until("server stop");
             refused(stranger, at, tokens.getFirst(), "the join token was already used by 127.0.0.1");

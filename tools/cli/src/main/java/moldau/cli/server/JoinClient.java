@@ -11,6 +11,7 @@ import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -48,7 +49,8 @@ final class JoinClient {
     /// Sends the token and the public key to the inviting node, and returns its response.
     ///
     /// @param listen the host on which this node will listen; empty for the local address of this connection
-    Accepted come(JoinToken token, String listen, KeyPair keys) {
+    /// @param checkAddress gets this node's address, and may throw while the token is still unused
+    Accepted redeem(JoinToken token, String listen, KeyPair keys, Consumer<String> checkAddress) {
         if (!Instant.now().isBefore(token.ends())) {
             throw refused("the join token expired at " + token.ends());
         }
@@ -56,6 +58,7 @@ final class JoinClient {
             plain.connect(new InetSocketAddress(host, port), WAIT_MS_MAX);
             plain.setSoTimeout(WAIT_MS_MAX);
             String address = listen.isEmpty() ? plain.getLocalAddress().getHostAddress() : listen;
+            checkAddress.accept(address);
             try (var socket = (SSLSocket) context(token).getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
                 return new Accepted(ask(socket, token, address, keys), address);

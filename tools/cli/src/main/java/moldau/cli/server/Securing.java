@@ -105,8 +105,8 @@ final class Securing {
     /// Redeems a join token for a certificate, and connects with it to find this node's id and role.
     private void join() {
         KeyPair keys = Authority.newKeys();
-        JoinClient.Accepted accepted = new JoinClient(given.get("--join", "")).come(JoinToken.asked(terminal, given),
-                given.get("--listen", ""), keys);
+        JoinClient.Accepted accepted = new JoinClient(given.get("--join", "")).redeem(JoinToken.asked(terminal, given),
+                given.get("--listen", ""), keys, this::port);
         JoinResponse welcome = accepted.welcome();
         SecretFile.folder(folder);
         SecretFile.write(folder.resolve("ca.pem"), welcome.authority());

@@ -73,7 +73,8 @@ public final class ServerRenew {
                     "the join token belongs to a different cluster than this node");
         }
         // The certificate's first subject alternative name is the host on which the node listens.
-        return new JoinClient(given.get("--join", "")).come(token, hosts(old).getFirst(), keys).welcome().certificate();
+        return new JoinClient(given.get("--join", "")).redeem(token, hosts(old).getFirst(), keys, _ -> { })
+                .welcome().certificate();
     }
 
     private void install(Terminal terminal, String certificate) throws GeneralSecurityException {
