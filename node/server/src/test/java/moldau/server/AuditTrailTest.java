@@ -51,6 +51,8 @@ import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.DescribeDelegationTokenRequest;
 import moldau.wire.message.DescribeDelegationTokenResponse;
+import moldau.wire.message.DescribeShareGroupOffsetsRequest;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.EnvelopeRequest;
@@ -247,7 +249,7 @@ class AuditTrailTest {
             for (var each : List.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.DESCRIBE, AclOperation.ALTER)) {
                 assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         eve.links().askAny(report, DescribeUserScramCredentialsResponse.class).errorCode());
-                grantOnCluster("User:eve", each);
+                grant("User:eve", each, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
             }
             assertEquals(List.of(), eve.links().askAny(report, DescribeUserScramCredentialsResponse.class).results());
         }
@@ -260,8 +262,23 @@ class AuditTrailTest {
     }
 
     /// Returns when the broker knows the ACL.
-    private static void grantOnCluster(String principal, AclOperation operation) throws InterruptedException {
-        var acl = new CreateAclsRequest.Creation(ResourceType.CLUSTER.code(), ResourceType.CLUSTER_NAME,
+    @Test
+    void aDeniedTopicInARequestForAQueuesOffsetsIsRecorded() throws Exception {
+        grant("User:bob", AclOperation.DESCRIBE, ResourceType.GROUP, "workers");
+        var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(
+                "workers", List.of(new DescribeShareGroupOffsetsRequest.Topic("salaries", List.of(0))))));
+
+        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
+            bob.links().askAny(request, DescribeShareGroupOffsetsResponse.class);
+        }
+
+        assertEquals(List.of("User:bob DescribeShareGroupOffsets denied permission=DESCRIBE (not authorized)"),
+                log.about("salaries"));
+    }
+
+    private static void grant(String principal, AclOperation operation, ResourceType type, String name)
+            throws InterruptedException {
+        var acl = new CreateAclsRequest.Creation(type.code(), name,
                 PatternType.LITERAL.code(), principal, "*", operation.code(), AclPermission.ALLOW.code());
         admin.links().askAny(new CreateAclsRequest(List.of(acl)), CreateAclsResponse.class);
         var same = new DescribeAclsRequest(acl.resourceType(), acl.resourceName(), acl.resourcePatternType(),

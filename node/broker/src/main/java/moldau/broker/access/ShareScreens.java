@@ -89,6 +89,9 @@ final class ShareScreens {
         var rest = Access.sift(question.groups(), group -> access.mayGroup(AclOperation.DESCRIBE, group.groupId()),
                 group -> new DescribeShareGroupOffsetsResponse.Group(group.groupId(), List.of(), REFUSED, null),
                         refused);
+        // The response is filtered without an audit entry, so denials of named topics are recorded here.
+        rest.stream().filter(group -> group.topics() != null).flatMap(group -> group.topics().stream())
+                .forEach(topic -> access.mayTopic(AclOperation.DESCRIBE, topic.topicName()));
         return Screened.part(question.withGroups(rest), DescribeShareGroupOffsetsResponse.class, answer -> {
             var groups = new ArrayList<DescribeShareGroupOffsetsResponse.Group>();
             for (int i = 0; i < rest.size(); i++) {
