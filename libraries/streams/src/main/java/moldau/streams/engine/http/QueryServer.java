@@ -143,9 +143,8 @@ public final class QueryServer implements AutoCloseable {
             } catch (InvalidStateStoreException moved) {
                 refuse(request, response, 503, moved.getMessage() + ": try again", callback);
             } catch (Exception failure) {
-                if (response.isCommitted()) {
-                    // The response has begun, so no error status can be sent. The client may have disconnected, or
-                    // reading or decoding the changelog may have failed.
+                if (response.isCommitted() && (failure instanceof IOException || isEnding)) {
+                    // An event stream normally ends this way, when the client disconnects or the instance stops.
                     callback.failed(failure);
                     return true;
                 }

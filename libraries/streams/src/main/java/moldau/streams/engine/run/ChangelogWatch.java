@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
 import moldau.streams.engine.run.LeaderEpochs.Mark;
 import moldau.streams.engine.task.StreamTask.ChangelogState;
+import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,8 @@ final class ChangelogWatch {
     /// The check that is under way; null if there is none.
     private CompletableFuture<List<Finding>> check;
     private long dueMs;
+    /// A lasting failure would otherwise be logged with every check.
+    private volatile boolean hasWarned;
 
     private record Watched(HeldTask held, ChangelogState log, int epoch) {}
 
@@ -82,7 +87,13 @@ final class ChangelogWatch {
                         epoch > each.epoch && !each.log.isSource() && leaders.hasLost(each.log.changelog(), mark)));
             }
         } catch (RuntimeException failure) {
-            LOG.debug("The changelogs of {} could not be checked", application.id(), failure);
+            // An outage is reported by the consumer and the producer, and the next check makes up for this one.
+            boolean isOutage = failure instanceof Unreachable
+                    || failure instanceof Refused refused && Errors.retriable(refused.code());
+            String message = "The changelogs of {} could not be checked for truncation";
+            if (isOutage || hasWarned) LOG.debug(message, application.id(), failure);
+            else LOG.warn(message, application.id(), failure);
+            hasWarned |= !isOutage;
         }
         return found;
     }
