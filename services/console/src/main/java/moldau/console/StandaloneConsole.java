@@ -15,11 +15,12 @@ import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.BrokerMake;
 
-/// The console of `moldau console`, which is a client of any Kafka cluster and acts as the user who started it.
+/// The web console that `moldau console` runs. It is a client of any Kafka cluster, and acts as the user who started
+/// it.
 ///
-/// It listens only on loopback, where the listener refuses foreign host names and the changes of other sites' pages.
-/// Other users of the machine reach loopback too. So a console that holds credentials serves only browsers that have
-/// opened its link, which has a random key.
+/// It listens only on loopback, where the listener rejects foreign host names and cross-site write requests. Other
+/// users of the machine can reach loopback too, so a console that holds credentials serves only browsers that have
+/// opened its link, which contains a random key.
 public final class StandaloneConsole implements AutoCloseable {
     private static final String ENTRANCE = "/enter";
     /// The values of `Sec-Fetch-Site` for a request of our own pages, and for an address that the user has typed.
@@ -27,21 +28,23 @@ public final class StandaloneConsole implements AutoCloseable {
 
     public enum Mode { READ_WRITE, READ_ONLY }
 
-    /// @param mayMove whether one of the next ports will do if this one is taken
-    /// @param commandOptions what a copied `moldau` command needs to connect, beside the address; without secrets
-    /// @param scriptOptions the same for Kafka's scripts
+    /// @param mayMove whether to try the following ports if `port` is in use
+    /// @param commandOptions the connection options for the `moldau` commands that users copy from the console, without
+    ///     the address and secrets
+    /// @param scriptOptions the same options for Kafka's scripts
     public record Setup(
             int port, boolean mayMove, Mode mode, List<String> commandOptions, List<String> scriptOptions) {}
 
     private final Mode mode;
     private final Routes api;
-    /// Null if the console can do nothing that any user of this machine could not do without it.
+    /// The random key that browsers must present. Null if the console holds no credentials, and so gives other users of
+    /// this machine no additional access.
     private final String key;
     private final Console console;
 
-    /// Asks the cluster what it runs, and starts to listen. The caller closes `cluster`.
+    /// Detects whether the brokers are Moldau's, and starts listening. The caller closes `cluster`.
     ///
-    /// @throws IOException if it cannot listen on the port
+    /// @throws IOException if the port cannot be bound
     public StandaloneConsole(CallerClients cluster, Setup setup) throws IOException {
         mode = setup.mode;
         boolean hasRegistryLogin = cluster.schemas().shownUrl().orElse("").contains("@");
@@ -53,7 +56,7 @@ public final class StandaloneConsole implements AutoCloseable {
                 new Routes().get(ENTRANCE, this::enter).get("/api/*", this::answer).post("/api/*", this::answer));
     }
 
-    /// What the user opens in a browser.
+    /// Returns the URL that the user opens in a browser, including the key if there is one.
     public String link() {
         return console.address() + (key == null ? "" : ENTRANCE + "?key=" + key);
     }
@@ -75,7 +78,7 @@ public final class StandaloneConsole implements AutoCloseable {
         try {
             api.answer(call);
         } catch (Refusal e) {
-            // After a 401 a page goes to the login form, which this console does not have.
+            // A 401 becomes a 403, because the page would redirect to a login form that this console does not have.
             if (e.status() != 401) throw e;
             throw new Refusal(403, "The cluster refuses the login of moldau console: " + e.getMessage());
         }
@@ -86,7 +89,7 @@ public final class StandaloneConsole implements AutoCloseable {
         throw new Refusal(403, "Open the link that moldau console printed when it started.");
     }
 
-    /// Browsers keep cookies by host alone, and several consoles may run side by side.
+    /// Includes the port in the name, because browsers scope cookies by host only and several consoles may run at once.
     private static String cookieName(Call call) {
         return "moldau-console-" + call.port();
     }

@@ -6,14 +6,15 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.message.DescribeClusterResponse;
 
-/// Recognizes a cluster without Moldau's brokers, which lacks features such as the built-in registry.
+/// Detects a cluster that has no Moldau broker, and therefore lacks features such as the built-in schema registry.
 public final class BrokerMake {
     /// Each release of Moldau has this setting, with a default.
     private static final List<String> OWN_SETTING = List.of("moldau.durability");
 
     private BrokerMake() {}
 
-    /// Blocks. Returns false if it cannot be told, as for a user who may not read the brokers' settings.
+    /// Whether no broker is a Moldau broker. Returns false if that is unknown, as when the user may not describe broker
+    /// configs. Blocks.
     public static boolean isOtherKafka(Admin admin) {
         try {
             for (DescribeClusterResponse.Broker each : admin.describeCluster().brokers()) {

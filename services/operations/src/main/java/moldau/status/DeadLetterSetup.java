@@ -8,8 +8,8 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
-/// Finds a dead-letter topic that cannot take its letters. Brokers cannot refuse such a setting, because the topic may
-/// be created or changed later, and so may the prefix that its name needs.
+/// Checks whether brokers can write to a share group's dead-letter topic. Brokers cannot validate this when the group
+/// is configured, because the topic may be created or altered later, and the required name prefix may change too.
 public final class DeadLetterSetup {
     public static final String TOPIC = "errors.deadletterqueue.topic.name";
     private static final String ENABLE = "errors.deadletterqueue.group.enable";
@@ -18,12 +18,14 @@ public final class DeadLetterSetup {
 
     private DeadLetterSetup() {}
 
-    /// Returns a sentence for the user, or null if all is well or the caller may not see the settings. Blocks.
+    /// Returns a warning about the group's dead-letter topic, or null if there is no problem or the caller may not
+    /// describe the configs. Blocks.
     public static String flaw(Admin admin, String group) {
         try {
             String topic = setting(admin, Admin.GROUP, group, TOPIC);
             if (topic.isEmpty()) return null;
-            // The coordinator is asked, because another broker may be down while the group can still be described.
+            // The prefix is read from the group's coordinator, because any other broker may be down while the group can
+            // still be described.
             String ofName = flawOfName(admin, topic, () -> admin.groups().coordinator(group).nodeId());
             if (ofName != null) return ofName;
             if (admin.topic(topic) == null) {
@@ -38,7 +40,8 @@ public final class DeadLetterSetup {
         }
     }
 
-    /// Returns a sentence for the user if brokers write no dead letters to a topic of this name, or else null. Blocks.
+    /// Returns a warning if the topic's name lacks the prefix that brokers require of dead-letter topics, or else null.
+    /// Blocks.
     public static String flawOfName(Admin admin, String topic) {
         return topic.isBlank() ? null : flawOfName(admin, topic.strip(), () -> admin.describeCluster().brokers()
                 .stream().findFirst().orElseThrow(() -> new Unreachable("no broker is running")).brokerId());

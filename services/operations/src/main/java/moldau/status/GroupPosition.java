@@ -14,11 +14,11 @@ import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 
-/// Where a group stands, according to its coordinator.
+/// A group's offsets and assignment, as its coordinator reports them.
 ///
-/// @param offsets its committed offsets, or the start offsets of a share group
-/// @param assigned the partitions that its members read, or that a share group has ever been assigned
-/// @param members how many it has; -1 if that is unknown
+/// @param offsets the committed offsets, or the start offsets of a share group
+/// @param assigned the partitions that the members read, or that a share group has ever been assigned
+/// @param members the number of members; -1 if unknown
 public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> offsets,
         Set<TopicPartition> assigned, int members) {
     private static final String SHARE = "share";
@@ -41,7 +41,7 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         try {
             return ofQueue(admin, group.groupId()).assigned;
         } catch (Refused _) {
-            // A group that has just been deleted must not hide the others.
+            // The group may just have been deleted, which must not fail the listing of the other groups.
             return Set.of();
         }
     }
@@ -50,7 +50,7 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         return of(ListGroupsResponse.Group.DEFAULT.withGroupId(group.group()), committed, group);
     }
 
-    /// Blocks.
+    /// Fetches the start offsets of a share group. Blocks.
     public static GroupPosition ofQueue(Admin admin, String name) {
         Map<TopicPartition, ShareGroups.Standing> all = admin.groups().shares().offsets(name, null);
         var starts = new TreeMap<TopicPartition, Groups.Committed>();
@@ -83,7 +83,7 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         return group.groupType().equalsIgnoreCase(SHARE);
     }
 
-    /// Returns -1 if the group has no offset there.
+    /// Returns the group's offset in a partition, or -1 if it has none.
     long offset(TopicPartition partition) {
         return offsets.containsKey(partition) ? offsets.get(partition).offset() : PartitionLag.UNKNOWN;
     }

@@ -22,13 +22,14 @@ import moldau.wire.Errors;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.MetadataResponse;
 
-/// The one definition of lag for commands, console, metrics and warnings: the records that wait for a group.
+/// Computes a group's lag, so that commands, console, metrics and warnings share one definition.
 ///
-/// - A consumer group lags from its committed offset, or from the log's start if that is later or nothing is committed.
-/// - A share group lags by its unfinished jobs, except those that are not due. Where no worker has fetched yet, it lags
-///   from where its `share.auto.offset.reset` would begin.
+/// - A consumer group's lag counts from its committed offset, or from the log start offset if that is higher or nothing
+///   is committed.
+/// - A share group's lag is its unfinished records, except those whose delivery is delayed until later. In a partition
+///   that no member has fetched from yet, it counts from the offset that `share.auto.offset.reset` would select.
 ///
-/// Every method blocks while brokers are asked.
+/// The methods block on requests to the brokers.
 public final class LagCount {
     private static final String RESET = "share.auto.offset.reset";
     private static final String BY_DURATION = "by_duration:";
@@ -40,7 +41,7 @@ public final class LagCount {
         return of(admin, group, ends(admin, List.of(group)));
     }
 
-    /// @param ends of the partitions whose leaders respond
+    /// @param ends the end offsets of the partitions whose leaders respond
     public static List<PartitionLag> of(Admin admin, GroupPosition group, Map<TopicPartition, Long> ends) {
         return of(admin, List.of(group), ends).get(group.name());
     }
@@ -104,7 +105,8 @@ public final class LagCount {
         return counted(lag, Math.min(lag.records(), unfinished.lag()), 0, UNKNOWN);
     }
 
-    /// Returns where a queue would begin in partitions without a start offset. It is empty if the caller may not know.
+    /// Returns the offsets that `share.auto.offset.reset` would select in partitions without a start offset. The result
+    /// is empty if the caller may not describe the group's configs.
     private static Map<TopicPartition, Long> firstOffsets(Admin admin, String group, List<PartitionLag> unstarted) {
         if (unstarted.isEmpty()) return Map.of();
         var configs = admin.configs(Admin.GROUP, List.of(group), List.of(RESET)).getOrDefault(group, List.of());
@@ -120,14 +122,14 @@ public final class LagCount {
         return firsts;
     }
 
-    /// @param first null if it is unknown
+    /// Recomputes the lag from the offset `first`. If `first` is null, the lag is unknown.
     private static PartitionLag from(Long first, PartitionLag lag) {
         if (first == null) return counted(lag, UNKNOWN, 0, UNKNOWN);
         var moved = new PartitionLag(lag.partition(), lag.offset(), first, lag.end(), UNKNOWN, 0, UNKNOWN, UNKNOWN);
         return counted(moved, lag.end() - first, 0, UNKNOWN);
     }
 
-    /// Returns the ends of all partitions that have a leader, in the topics that the groups read.
+    /// Returns the end offsets of all partitions that have a leader, in the topics that the groups read.
     static Map<TopicPartition, Long> ends(Admin admin, Collection<GroupPosition> groups) {
         var topics = new TreeSet<String>();
         for (GroupPosition group : groups) for (TopicPartition each : group.partitions()) topics.add(each.topic());

@@ -34,7 +34,7 @@ import moldau.status.WrittenAt;
 import moldau.wire.message.ShareGroupDescribeResponse;
 import tools.jackson.core.JsonGenerator;
 
-/// Groups: how far behind each is, who reads what in one, and deleting it.
+/// The console's routes that list groups with their lag, describe a group's members and partitions, and delete a group.
 final class GroupApi {
     private final CallerClients cluster;
     private final Views views;
@@ -85,9 +85,9 @@ final class GroupApi {
         json.writeEndObject();
     }
 
-    /// What a group's coordinator says.
+    /// A group's description and offsets, as its coordinator reports them.
     ///
-    /// @param queue null unless it is a share group
+    /// @param queue null unless the group is a share group
     private record Described(GroupDescription group, GroupPosition position, QueueFacts queue) {}
 
     private Described described(String name) {
@@ -154,7 +154,8 @@ final class GroupApi {
         List<PartitionLag> counted = views.unlessOutage(() -> LagCount.of(cluster.admin(), position, ends));
         if (counted == null) return Map.of();
         List<PartitionLag> timed = views.unlessOutage(() -> {
-            // This page does not show the time left by size, for which each broker would be asked.
+            // No brokers are passed, which saves a request to each: this page does not show when size-based retention
+            // will delete unread records.
             times.learn(cluster.admin(), counted.stream(), List.of());
             return times.added(counted, System.currentTimeMillis());
         });
@@ -162,13 +163,15 @@ final class GroupApi {
                 .collect(Collectors.toMap(PartitionLag::partition, each -> each));
     }
 
-    /// The ends are asked for after the committed offsets, because older ones would understate the lag.
+    /// Fetches the end offsets, or returns the cached ones during an outage. Called after the committed offsets are
+    /// fetched, because older end offsets would understate the lag.
     private Map<TopicPartition, Long> ends(Set<TopicPartition> partitions, TopicView known) {
         return Objects.requireNonNullElse(views.unlessOutage(() -> LeaderOffsets.of(cluster.admin(),
                 views.reachable().stream().filter(partitions::contains).toList(), Admin.LATEST)), known.ends());
     }
 
-    /// The page is the same for a share group, though a partition shows only one of its members.
+    /// Presents a share group as a consumer group, so that one page serves both. The page shows only one of the members
+    /// that a partition is assigned to.
     private static GroupDescription asConsumers(ShareGroupDescribeResponse.Group group) {
         List<GroupDescription.Member> members = group.members().stream()
                 .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),

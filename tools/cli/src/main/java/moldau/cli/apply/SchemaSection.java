@@ -7,16 +7,16 @@ import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.store.SubjectNames;
 import moldau.status.BrokerMake;
 
-/// The section `schemas`: compatibility levels, and the versions that subjects must have.
+/// The `schemas` section of a cluster file: compatibility levels, and the schema versions that subjects must have.
 final class SchemaSection implements FileSection {
     static final String COMPATIBILITY = "compatibility";
     static final String SUBJECTS = "subjects";
     static final String VERSIONS = "versions";
 
-    /// A subject, a context or the whole registry.
+    /// The file's declaration for a subject, a context or the whole registry.
     ///
-    /// @param level null to leave it as it is
-    /// @param versions the oldest first
+    /// @param level the compatibility level, or null to leave it unchanged
+    /// @param versions the schemas, oldest first
     record Scope(YamlValue at, CompatibilityLevel level, List<DeclaredSchema> versions) {}
 
     private final YamlValue section;
@@ -38,7 +38,8 @@ final class SchemaSection implements FileSection {
                 at.find(COMPATIBILITY).map(it -> it.oneOf(List.of(CompatibilityLevel.values()))).orElse(null);
         List<DeclaredSchema> versions = at.find(VERSIONS).stream().flatMap(it -> it.items().stream())
                 .map(each -> DeclaredSchema.read(each, inputs)).toList();
-        // The level is lifted for such a version. If the run ends just then, the next must know what to set.
+        // Compatibility checking is switched off while an unchecked version is registered. If the run is interrupted
+        // then, the next run needs a declared level to restore.
         if (level == null && versions.stream().anyMatch(DeclaredSchema::isUnchecked)) {
             throw at.problem("a subject with an unchecked version needs the key " + COMPATIBILITY);
         }

@@ -14,18 +14,19 @@ import moldau.wire.inventory.StateKind;
 
 /// The cluster that a file is applied to or exported from.
 ///
-/// @param warnings gets a sentence for each thing that the operator should know
+/// @param warnings receives the warnings for the operator
 record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<String> warnings) {
     Admin admin() {
         return clients.admin();
     }
 
-    /// The inventory's notes are dropped, because they speak of what a backup would lack.
+    /// Reads one kind of the cluster's state. The inventory's warnings are ignored, because they concern only backups.
     ClusterState read(StateKind kind) {
         return new Inventory(admin(), _ -> { }).read(Set.of(kind));
     }
 
-    /// The protocol has no dry run for users and ACLs, so this asks for the permission that they need.
+    /// Checks for the `Alter` permission on the cluster, because requests that change users and ACLs have no
+    /// validate-only mode.
     void checkMayAlter() {
         int operations = admin().describeCluster(false, true).clusterAuthorizedOperations();
         if (operations == Integer.MIN_VALUE || (operations & 1 << AclOperation.ALTER.code()) != 0) return;

@@ -13,7 +13,7 @@ import moldau.streams.engine.store.TakesDefaults;
 final class SubscriptionResponseSerde<V> implements Serde<Subscription.Response<V>>, TakesDefaults {
     private Serde<V> serde;
 
-    /// @param serde of the foreign table's values; null for the application's default
+    /// @param serde the serde of the foreign table's values; null for the application's default
     SubscriptionResponseSerde(Serde<V> serde) {
         this.serde = serde;
     }

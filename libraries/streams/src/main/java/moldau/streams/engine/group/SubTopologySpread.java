@@ -20,7 +20,7 @@ import moldau.streams.processor.TaskId;
 final class SubTopologySpread<H> {
     /// How much of a task's state an instance or thread has. Later constants make it costlier to run the task there.
     enum Tie {
-        /// The task must not be given to another holder.
+        /// The task must stay on its current instance or thread.
         FIXED,
         RUNS,
         CAUGHT_UP,
@@ -28,7 +28,9 @@ final class SubTopologySpread<H> {
         NONE
     }
 
-    /// @param cost by how many steps of [Tie] the task would be worse off with the other holder
+    /// A task that could move to another instance or thread.
+    ///
+    /// @param cost the task's [Tie] at the destination minus its current one, as a difference of ordinals
     private record Offer(TaskId task, int cost) {}
 
     private final Map<TaskId, H> placed;
@@ -38,7 +40,7 @@ final class SubTopologySpread<H> {
     private final Map<H, Map<Integer, List<TaskId>>> held = new IdentityHashMap<>();
     private final List<H> holders = new ArrayList<>();
 
-    /// @param placed the holder of each task, which the exchanges change
+    /// @param placed the instance or thread of each task; balancing updates this map in place
     SubTopologySpread(Map<TaskId, H> placed, ToIntFunction<H> threads, BiFunction<H, TaskId, Tie> tie) {
         this.placed = placed;
         this.threads = threads;

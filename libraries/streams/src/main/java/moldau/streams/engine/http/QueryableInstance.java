@@ -27,9 +27,10 @@ public interface QueryableInstance {
     /// @param key the serialized key
     List<StateStore> here(String store, byte[] key, boolean includesStale);
 
-    /// The partitions of a store that are assigned to this instance; there may be none.
+    /// Returns the partitions of a store that are assigned to this instance; there may be none.
     ///
-    /// @throws moldau.streams.errors.InvalidStateStoreException if the shares of all instances may lack a partition
+    /// @throws moldau.streams.errors.InvalidStateStoreException if a query across all instances could miss a partition,
+    ///     as during a rebalance
     List<StateStore> share(String store, boolean includesStale);
 
     /// Whether the store is global, so that every instance has all of it.
@@ -53,8 +54,8 @@ public interface QueryableInstance {
 
     /// Returns the codec for a store's changelog records, even if this instance has no partition of the store.
     ///
-    /// @param store that has a changelog
-    /// @return null if it is a custom store
+    /// @param store the name of a store that has a changelog
+    /// @return null for a custom store
     StoreCodec<?, ?> meaning(String store);
 
     /// Whether a store's changes are written to a topic.

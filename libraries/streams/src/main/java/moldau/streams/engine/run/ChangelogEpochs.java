@@ -12,17 +12,19 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.engine.run.LeaderEpochs.Mark;
 
-/// For each changelog of a task, a leader epoch whose log had the store's records. If that epoch later ends before
-/// them, the changelog was truncated, however far it has grown since.
+/// Remembers, for each changelog of a task, a leader epoch in which the changelog contained the store's records. If
+/// that epoch's end offset later falls below those records, the changelog was truncated, however far it has grown
+/// since.
 ///
-/// A running task is not told in which epoch it writes. Its epochs therefore hold only up to the offsets that
-/// [ChangelogWatch] has confirmed, or records written after an ordinary change of leader would look like lost ones.
+/// A producer does not learn the leader epoch of its writes. A running task's epochs are therefore valid only up to the
+/// offsets that [ChangelogWatch] has confirmed. Otherwise, records written after an ordinary leader change would look
+/// lost.
 ///
-/// A task with state on disk keeps them in `<task>/moldau-epochs`, as `<changelog> <epoch>[:<offset>]`.
+/// A task with state on disk saves the epochs in `<task>/moldau-epochs`, as `<changelog> <epoch>[:<offset>]`.
 final class ChangelogEpochs {
     private static final String FILE = "moldau-epochs";
     private static final Pattern VALUE = Pattern.compile("(\\d{1,9})(?::(\\d{1,18}))?");
-    /// In place of the offset, for an epoch that holds for all records of the store.
+    /// The offset that marks an epoch as valid for all records of the store.
     private static final long ALL = Long.MAX_VALUE;
     private static final Mark NONE = new Mark(ALL, LeaderEpochs.UNKNOWN);
 
@@ -41,26 +43,29 @@ final class ChangelogEpochs {
         });
     }
 
-    /// Returns the epoch that holds for all records of the store. It is [LeaderEpochs#UNKNOWN] for a running task, and
-    /// for state that Kafka Streams or an older release has left.
+    /// Returns the leader epoch that is valid for all records of the store. It is [LeaderEpochs#UNKNOWN] for a running
+    /// task, and for state that Kafka Streams or an older release wrote.
     int of(TopicPartition changelog) {
         Mark mark = upTo(changelog, ALL);
         return mark.offset() == ALL ? mark.epoch() : LeaderEpochs.UNKNOWN;
     }
 
-    /// Returns what the changelog is known to have had of a store that ends at `lastOffset`.
+    /// Returns the changelog's last confirmed offset and leader epoch, with the offset capped at the store's
+    /// `lastOffset`.
     Mark upTo(TopicPartition changelog, long lastOffset) {
         Mark mark = marks.getOrDefault(changelog.toString(), NONE);
         return new Mark(Math.min(mark.offset(), lastOffset), mark.epoch());
     }
 
-    /// Notes what the changelog of a running task is known to have had. It says nothing about later records.
+    /// Records that a running task's changelog reached the mark's offset in the mark's leader epoch. Later records
+    /// remain unconfirmed.
     void confirm(TopicPartition changelog, Mark mark) {
         Mark known = mark.offset() < 0 ? NONE : mark;
         if (!known.equals(marks.put(changelog.toString(), known))) save();
     }
 
-    /// Returns the position from which a store reads on, with the epoch by which its consumer detects a truncation.
+    /// Returns the position at which restoration resumes, with the leader epoch that lets the consumer detect a
+    /// truncation.
     OffsetAndMetadata position(TopicPartition changelog, long next) {
         return new OffsetAndMetadata(next, Optional.of(of(changelog)).filter(each -> each >= 0), "");
     }
@@ -70,13 +75,13 @@ final class ChangelogEpochs {
         save();
     }
 
-    /// Tells that the store is about to get the records up to this one.
+    /// Raises the saved leader epoch to that of `last`, before the records up to `last` are restored into the store.
     void advance(TopicPartition changelog, ConsumerRecord<?, ?> last) {
         int epoch = last.leaderEpoch().orElse(LeaderEpochs.UNKNOWN);
         if (epoch > of(changelog)) note(Map.of(changelog, epoch));
     }
 
-    /// Tells that the stores have been replaced by a snapshot.
+    /// Resets all epochs to unknown, because a snapshot has replaced the stores.
     void forget() {
         marks.replaceAll((_, _) -> NONE);
         save();

@@ -16,17 +16,18 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Confirms the [ChangelogEpochs] of a thread's running tasks, because a producer is not told the leader's epoch.
+/// Periodically confirms the [ChangelogEpochs] of a thread's running tasks, because a producer does not learn the
+/// leader epoch of its writes.
 ///
-/// It warns if a new leader's log ends before a store. The task keeps that store, which is the only complete copy now.
-/// [ChangelogWrites] detects a truncated log that the task has already filled again.
+/// Logs a warning if a new leader's log ends before a store's last offset. The task keeps that store, which is now the
+/// only complete copy. [ChangelogWrites] detects a truncated log that the task has already filled again.
 final class ChangelogWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ChangelogWatch.class);
     private static final long EVERY_MS = 3_000;
     private static final long LAST_CHECK_MS = 1_000;
 
     private final Application application;
-    /// The changelogs that end before their stores, and have had their warning.
+    /// The truncated changelogs for which a warning has already been logged.
     private final Set<TopicPartition> reported = new HashSet<>();
     /// The check that is under way; null if there is none.
     private CompletableFuture<List<Finding>> check;
@@ -43,7 +44,8 @@ final class ChangelogWatch {
         this.application = application;
     }
 
-    /// Checks now and then, and never waits for the cluster.
+    /// Starts a background check when the interval has passed, and applies the result of a finished check. Never
+    /// blocks.
     void tick(Collection<HeldTask> tasks) {
         long nowMs = application.world().clock().nowMs();
         if (check == null && nowMs >= dueMs) begin(tasks);
@@ -52,7 +54,8 @@ final class ChangelogWatch {
         finish(tasks);
     }
 
-    /// Confirms the last records of tasks that are about to stop, so that a later loss of these is detected too.
+    /// Confirms the final changelog offsets of tasks that are about to stop, so that a later truncation of their last
+    /// records is detected too.
     void beforeStop(Collection<HeldTask> tasks) {
         begin(tasks);
         check.completeOnTimeout(List.of(), LAST_CHECK_MS, TimeUnit.MILLISECONDS);
@@ -82,7 +85,8 @@ final class ChangelogWatch {
                 int epoch = current.getOrDefault(each.log.changelog(), LeaderEpochs.UNKNOWN);
                 if (epoch == LeaderEpochs.UNKNOWN || epoch < each.epoch) continue;
                 var mark = new Mark(each.log.lastOffset(), epoch);
-                // The consumer deals with the truncation of an input.
+                // A source topic that serves as a changelog is not checked, because the consumer handles its
+                // truncation.
                 found.add(new Finding(each, mark,
                         epoch > each.epoch && !each.log.isSource() && leaders.hasLost(each.log.changelog(), mark)));
             }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.TopicPartition;
 
-/// Detects that a changelog was truncated while its task wrote to it. Each record takes a new offset, so a log that
-/// has grown by less than what was written has lost records. Only the tasks' thread uses it.
+/// Detects that a changelog was truncated while its task wrote to it. Each record takes a new offset, so a log whose
+/// offsets advanced by less than the number of records sent has lost records. Used only on the stream thread.
 final class ChangelogWrites {
     private final Map<TopicPartition, Count> counts = new HashMap<>();
 
-    /// The records that a task has sent to one changelog after `lastOffset`.
+    /// The number of records that a task has sent to one changelog after `lastOffset`.
     static final class Count {
         private long lastOffset = -1;
         private long sent;
@@ -30,9 +30,10 @@ final class ChangelogWrites {
         return counts.computeIfAbsent(changelog, _ -> new Count());
     }
 
-    /// Takes the offsets of a flush, and returns the changelogs that have lost records.
+    /// Compares the last acknowledged offsets after a producer flush with the numbers of records sent, and returns the
+    /// changelogs that were truncated.
     ///
-    /// @param isComplete whether every record that was sent has got an offset
+    /// @param isComplete whether every record that was sent has been assigned an offset
     Set<TopicPartition> flushed(Map<TopicPartition, Long> lastOffsets, boolean isComplete) {
         Set<TopicPartition> truncated = new TreeSet<>();
         counts.forEach((changelog, count) -> {

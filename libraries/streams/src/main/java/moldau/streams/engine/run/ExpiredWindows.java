@@ -45,7 +45,8 @@ final class ExpiredWindows {
         }
     }
 
-    /// @return the first offset that is needed, for those changelogs of which that could be found out
+    /// Returns the offset at which to start restoring each candidate. Omits changelogs for which the lookup failed or
+    /// found no offset.
     Map<TopicPartition, Long> skip(String thread) {
         Map<TopicPartition, Long> starts = new HashMap<>();
         if (candidates.isEmpty()) return starts;

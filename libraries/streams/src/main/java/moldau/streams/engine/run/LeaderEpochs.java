@@ -14,12 +14,13 @@ import moldau.wire.Errors;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.OffsetForLeaderEpochResponse;
 
-/// Asks the leaders of partitions about their epochs (KIP-320). The methods block.
+/// Looks up the leader epochs of partitions and their end offsets, to detect log truncation (KIP-320). The methods
+/// block.
 record LeaderEpochs(Admin admin) {
     static final int UNKNOWN = -1;
     private static final int CONSUMER = -1;
 
-    /// The last offset that a store has, and a leader epoch whose log had it.
+    /// A store's last changelog offset, and a leader epoch in which the changelog contained that offset.
     record Mark(long offset, int epoch) {}
 
     Map<TopicPartition, Integer> current(Collection<TopicPartition> partitions) {
@@ -43,12 +44,13 @@ record LeaderEpochs(Admin admin) {
         return epochs;
     }
 
-    /// As [#hasLost(TopicPartition, Mark)], but asks only if the leader has changed since the mark.
+    /// Like [#hasLost(TopicPartition, Mark)], but sends a request only if the leader epoch has changed since the mark.
     boolean hasLost(TopicPartition partition, Mark mark, int currentEpoch) {
         return mark.epoch != currentEpoch && hasLost(partition, mark);
     }
 
-    /// Whether the mark's epoch ends before its offset. False if the leader cannot tell.
+    /// Whether the record at the mark's offset was truncated, according to OffsetForLeaderEpoch for the mark's epoch.
+    /// Returns false if the leader cannot determine that.
     boolean hasLost(TopicPartition partition, Mark mark) {
         if (mark.offset < 0 || mark.epoch < 0) return false;
         Links links = admin.links();

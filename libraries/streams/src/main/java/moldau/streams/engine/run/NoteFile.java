@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.streams.errors.ProcessorStateException;
 
-/// A small file beside a task's stores, with lines `<key> <value>`. It is replaced in one step.
+/// A small file beside a task's stores, with lines `<key> <value>`. Updates replace the file atomically.
 record NoteFile(Path path) {
     /// Empty if the file is missing or damaged.
     Map<String, String> read() {

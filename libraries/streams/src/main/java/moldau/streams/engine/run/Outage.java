@@ -24,13 +24,13 @@ final class Outage {
     private final long graceMs;
     private long sinceMs = NONE;
 
-    /// @param graceMs how long to go on after the first call has timed out
+    /// @param graceMs how long to keep retrying after the first call has timed out
     Outage(Application application, long graceMs) {
         this.links = application.admin().links();
         this.graceMs = graceMs;
     }
 
-    /// Waits as long as `task.timeout.ms` allows.
+    /// Creates an outage whose grace period is `task.timeout.ms`.
     static Outage ofTasks(Application application) {
         return new Outage(application, application.config().settings().get(StreamsSettings.TASK_TIMEOUT_MS));
     }
@@ -40,10 +40,10 @@ final class Outage {
         sinceMs = NONE;
     }
 
-    /// Notes that a call has failed, and pauses if it failed at once.
+    /// Records a failed call, and backs off if the call failed immediately.
     ///
     /// @param calledMs when that call began
-    /// @return false if it is time to give up
+    /// @return false if the caller should stop retrying
     boolean allowsRetry(long calledMs) {
         if (sinceMs == NONE) sinceMs = calledMs;
         long nowMs = links.nowMs();
@@ -51,9 +51,9 @@ final class Outage {
         return links.sleep(Math.max(0, calledMs + RETRY_MS - nowMs));
     }
 
-    /// Repeats a call until the cluster answers it.
+    /// Retries a call until the cluster responds.
     ///
-    /// @param what is asked for, for the log and the exception
+    /// @param what describes the requested data in the log and in the exception
     /// @throws StreamsException with a [TimeoutException] as its cause, if the time is over or the wait is cancelled
     <T> T await(String what, BooleanSupplier isCancelled, Supplier<T> call) {
         end();

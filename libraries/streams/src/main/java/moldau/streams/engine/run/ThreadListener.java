@@ -9,7 +9,7 @@ interface ThreadListener {
     /// Returns the state that the thread last reported. Callable from any thread.
     ThreadState stateOf(TaskLoop thread);
 
-    /// @param memberId of the thread in the application's group; null once it has left
+    /// Reports the thread's member id in the application's group, or null once the thread has left the group.
     void isMember(TaskLoop thread, String memberId);
 
     /// Reports that the thread's standby tasks have caught up.

@@ -7,18 +7,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.RecordContext;
 
-/// For each input partition, the lowest offset whose changes one cache may still hold back. A cache passes changes on
-/// out of order, so the stores after it can have a later record and lack this one.
+/// For each input partition, the lowest offset whose updates may still be unflushed in one store's cache. A cache
+/// forwards updates out of order, so downstream stores can reflect a later input record but not this one.
 ///
-/// The task's thread writes, and queries read.
+/// The stream thread writes the offsets, and interactive queries read them.
 public final class HeldOffsets {
     private final Map<TopicPartition, Long> lowest = new ConcurrentHashMap<>();
     private final Set<HeldOffsets> downstream = new HashSet<>();
-    /// The entry that was noted last, which saves nearly every change a lookup; null while nothing is held.
+    /// The input partition that was added last, which saves a map lookup for most updates; null while no offset is
+    /// held.
     private TopicPartition recent;
     private long recentLowest;
 
-    /// Tells that what leaves this cache can reach `next`.
+    /// Registers `next` as a downstream cache, which can receive the updates that this cache flushes.
     public void feeds(HeldOffsets next) {
         downstream.add(next);
     }
@@ -32,7 +33,8 @@ public final class HeldOffsets {
         recentLowest = lowest.merge(recent, origin.offset(), Math::min);
     }
 
-    /// A change carries only the offset of its key's last record, so the caches that hold it now inherit these.
+    /// Passes the offsets on to the downstream caches that have unflushed updates, and clears them here. This is needed
+    /// because a flushed update carries only the offset of the last record for its key.
     void flushed() {
         for (HeldOffsets next : downstream) {
             if (next.recent != null) lowest.forEach((input, offset) -> next.lowest.merge(input, offset, Math::min));

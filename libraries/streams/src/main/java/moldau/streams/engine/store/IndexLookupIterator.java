@@ -6,7 +6,7 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Entries of an index with the values they point at. Those that have been deleted meanwhile are left out.
+/// Iterates over an index and looks up the value of each entry. Skips entries whose values have since been deleted.
 final class IndexLookupIterator<K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<Bytes, byte[]> index;
     private final Function<Bytes, K> key;

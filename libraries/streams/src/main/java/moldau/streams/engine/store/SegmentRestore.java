@@ -7,8 +7,9 @@ import java.util.function.ToLongFunction;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.BatchingStateRestoreCallback;
 
-/// Restores a window or session store on disk. It moves the store's time ahead before it writes, so that no database is
-/// created for entries that a later record would expire. A changelog keeps a day more than its store.
+/// Restores a window or session store on disk. Advances the store's stream time before writing a batch, so that no
+/// segment is created for entries that a later record would expire. By default a changelog retains records a day longer
+/// than its store.
 public final class SegmentRestore implements BatchingStateRestoreCallback {
     private final DiskSegments segments;
     private final ToLongFunction<byte[]> timeOfKey;

@@ -9,12 +9,13 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import moldau.client.common.utils.Bytes;
 
-/// The keys of a store or cache in order. A [Walk] returns the keys that were there when it began, so a program that
-/// adds a key for each one that it reads comes to an end.
+/// The sorted keys of a store or cache. A [Walk] iterates over the keys that existed when it was opened, so a loop that
+/// adds a key for each key that it reads terminates.
 ///
-/// Most walks read only a few keys. So a walk copies its keys only when one is added or removed ahead of it.
+/// Most iterations read only a few keys, so the remaining keys are copied only when a key is added or removed ahead of
+/// the iterator.
 ///
-/// The owner must hold its lock for every call, also of a walk.
+/// The store or cache must hold its lock for every call, including calls to a [Walk].
 final class SortedKeys {
     /// Limits the iterators that have not copied their keys. Each write checks them all, and they may never be closed.
     private static final int LIVE_WALKS_MAX = 32;
@@ -39,8 +40,10 @@ final class SortedKeys {
         }
     }
 
-    /// @param from included; null is no bound
-    /// @param to null is no bound
+    /// Opens an iterator over a range of keys.
+    ///
+    /// @param from the inclusive lower bound, or null for none
+    /// @param to the upper bound, or null for none
     Walk walk(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
         NavigableSet<Bytes> part = keys;
         if (from != null) part = part.tailSet(from, true);

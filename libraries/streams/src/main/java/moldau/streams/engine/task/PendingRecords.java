@@ -12,22 +12,24 @@ import moldau.streams.engine.store.HeldOffsets;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 
-/// Knows the input records whose changes have not all reached a store, because they are being processed or wait in a
-/// cache before it. A store's position moves with a record's first change, so a bounded query has to ask here too.
+/// Tracks the input records whose updates have not all reached a store, because they are being processed or wait in an
+/// upstream cache. A store's position advances with a record's first update, so a query with a `PositionBound` must
+/// check here too.
 ///
-/// The task's thread writes, and queries read.
+/// The stream thread writes this state, and interactive queries read it.
 final class PendingRecords {
     static final long NONE = -1;
 
     private final Map<TopicPartition, AtomicLong> inProcess = new ConcurrentHashMap<>();
-    /// By store.
+    /// The unflushed offsets of each store's cache, by store name.
     private final Map<String, HeldOffsets> caches = new ConcurrentHashMap<>();
-    /// The caches before each store, in the order in which changes pass them. A query that reads them in that order
-    /// cannot miss a change that moves on meanwhile.
+    /// The upstream caches of each store, in topology order. A query that checks them in that order cannot miss an
+    /// update that is being flushed from one cache to the next.
     private final Map<String, Set<HeldOffsets>> upstream = new ConcurrentHashMap<>();
     private volatile boolean isFlushAwaited;
 
-    /// Returns where an input shows the offset that is being processed, or [#NONE].
+    /// Returns the holder of the offset that is being processed from an input partition. It holds [#NONE] between
+    /// records.
     AtomicLong inProcess(TopicPartition input) {
         return inProcess.computeIfAbsent(input, _ -> new AtomicLong(NONE));
     }
@@ -36,7 +38,8 @@ final class PendingRecords {
         return caches.computeIfAbsent(store, _ -> new HeldOffsets());
     }
 
-    /// Tells that the results of `processor` wait in the cache of `store`. Parents must be told of before children.
+    /// Registers the cache of `store`, which buffers the output of `processor`, with all downstream stores. Must be
+    /// called for parent processors before their children.
     void forwardsThroughCache(SubTopology sub, String processor, String store) {
         Set<String> reached = new HashSet<>(Set.of(processor));
         for (TopologyNode node : sub.nodes()) {
@@ -50,13 +53,14 @@ final class PendingRecords {
         }
     }
 
-    /// The first processor of a store fills it. Later ones, such as joins, only read it.
+    /// Returns the first processor that is connected to a store, which is its writer. Later processors, such as joins,
+    /// only read the store.
     private static String writerOf(SubTopology sub, String store) {
         return sub.nodes().stream().map(TopologyNode::name).filter(sub.users().get(store)::contains)
                 .findFirst().orElseThrow();
     }
 
-    /// Whether a query has been refused since the last flush, because a cache before its store held a record back.
+    /// Whether a query has been rejected since the last flush because an upstream cache held an unflushed update.
     boolean isFlushAwaited() {
         return isFlushAwaited;
     }
@@ -65,7 +69,8 @@ final class PendingRecords {
         isFlushAwaited = false;
     }
 
-    /// As [TaskStores#hasPending].
+    /// Whether updates from input records up to `offset` may not have reached the store yet. See
+    /// [TaskStores#hasPending].
     boolean hasAnyUpTo(String store, boolean skipsCache, TopicPartition input, long offset) {
         long current = inProcess.containsKey(input) ? inProcess.get(input).get() : NONE;
         if (current != NONE && current <= offset) return true;
