@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 ///
 /// Every method blocks, because it reads files or, on the client side, may have to contact a KDC.
 public interface Kerberos {
-    /// Returns the server side, which supplies one [Talk] per authentication. It needs no KDC.
+    /// Returns the server side, which supplies one [GssExchange] per authentication. It needs no KDC.
     ///
     /// @param keytab the file that holds the server's key
     /// @param principal the server's principal, such as `kafka/broker-1.example.org@EXAMPLE.ORG`
     /// @throws IllegalArgumentException if there is no such key
-    Supplier<Talk> acceptor(String keytab, String principal);
+    Supplier<GssExchange> acceptor(String keytab, String principal);
 
     /// Checks that the keytab holds a key for the principal.
     ///
@@ -40,11 +40,11 @@ public interface Kerberos {
         ///
         /// @param service the first part of the server's principal, such as `kafka`
         /// @param host the second part; an IP address is resolved to its host name
-        Talk talk(String service, String host);
+        GssExchange talk(String service, String host);
     }
 
     /// The client or server side of one GSSAPI exchange.
-    interface Talk {
+    interface GssExchange {
         /// Returns the reply to a token of the peer. The client starts the exchange by passing an empty token.
         ///
         /// @throws moldau.base.fault.Malformed if the peer fails to authenticate

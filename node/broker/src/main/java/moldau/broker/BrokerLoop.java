@@ -222,7 +222,7 @@ final class BrokerLoop {
         var missed = new MissedMarkers(node.nodeId(), shard, needs.controller(), needs.brokerEpoch());
         components.add(missed);
         var transactions = new TransactionCoordinators(shard, TransactionSettings.limits(settings), producerIds,
-                common.markers().teller(brokers), missed,
+                common.markers().transport(brokers), missed,
                 (partition, why) -> LOG.error("Cannot load the transactions of {}", partition, why));
         var participation = new Participation(shard, common.shards(), common.locals(), brokers,
                 Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()),

@@ -134,7 +134,7 @@ record BrokerVitals(
     /// Reports only the counters of records and requests.
     ///
     /// @return the figures of this broker's partitions, or null if an event loop does not respond
-    List<PartitionFigures> glance(Readings to) {
+    List<PartitionFigures> summary(Readings to) {
         var asked = new ArrayList<Asked<List<PartitionFigures>>>();
         for (BrokerLoop loop : loops) asked.add(queryLoop(loop, () -> PartitionFigures.of(loop.shard())));
         List<PartitionFigures> all = joined(asked);

@@ -170,14 +170,14 @@ public final class Vitals {
     /// @param partitions this broker's partitions, or null if they are not known
     /// @param certificateSeconds the time until each listener's certificate expires
     /// @param queues the share partitions here that hold back records because of a limit
-    public record Glance(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
+    public record Summary(Readings counted, ClusterImage image, List<PartitionFigures> partitions,
             Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {}
 
-    public Glance glance() {
+    public Summary summary() {
         var counted = new Readings();
         Asked<ClusterImage> image = queryLoop(() -> centre.silenceMs() > 0 ? null : centre.image());
-        List<PartitionFigures> partitions = broker == null ? null : broker.glance(counted);
-        return new Glance(counted, image.await(), partitions, centre.certificateSeconds(),
+        List<PartitionFigures> partitions = broker == null ? null : broker.summary(counted);
+        return new Summary(counted, image.await(), partitions, centre.certificateSeconds(),
                 broker == null ? List.of() : broker.queueRoom().shortages(),
                 broker == null ? MirrorReport.EMPTY : broker.mirrors().report());
     }
@@ -261,7 +261,7 @@ public final class Vitals {
     }
 
     /// Returns a message for each reason why this node is not ready for clients.
-    public List<String> hindrances() {
+    public List<String> reasonsNotReady() {
         var found = new ArrayList<String>();
         var standing = queryLoop(centre::standing);
         int opening = broker == null ? 0 : broker.openingCount();

@@ -15,8 +15,8 @@ import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.connection.Request;
-import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
+import moldau.broker.plugin.RequestAuthorizer;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.DeleteAclsRequest;
 import moldau.wire.message.DescribeAclsRequest;
@@ -104,7 +104,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
     }
 
     @Override
-    public Judge judge(Request request) {
+    public RequestAuthorizer judge(Request request) {
         return new OfRequest(RequestContexts.Facts.of(request, node.interBrokerListener()));
     }
 
@@ -127,7 +127,7 @@ final class AdaptedAuthorizer implements PluginAuthorizer {
         return contexts == null ? facts.client() : contexts.create(facts);
     }
 
-    private final class OfRequest implements Judge {
+    private final class OfRequest implements RequestAuthorizer {
         private final RequestContexts.Facts facts;
         /// Whether the authorizer has started for this listener. If a request arrives earlier, which it should not, it
         /// is denied.

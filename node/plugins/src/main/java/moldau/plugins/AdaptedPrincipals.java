@@ -46,7 +46,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
         }
     }
 
-    static KafkaPrincipal apaches(Principal ours) {
+    static KafkaPrincipal toKafkaPrincipal(Principal ours) {
         return ours.made() instanceof Built built
                 ? built.principal : new KafkaPrincipal(ours.type(), ours.name(), ours.byToken());
     }
@@ -66,7 +66,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
     }
 
     @Override
-    public Principal make(Arrival arrival) {
+    public Principal make(Context arrival) {
         return plugin.now("build", () -> {
             KafkaPrincipal built = with(builder -> builder.build(context(arrival)));
             Objects.requireNonNull(built, "the builder returned no principal");
@@ -76,7 +76,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
         }, null);
     }
 
-    private AuthenticationContext context(Arrival it) {
+    private AuthenticationContext context(Context it) {
         InetAddress address = ClientContext.address(it.host());
         if (it.mechanism() != null) {
             FinishedLogin login = switch (it.mechanism()) {

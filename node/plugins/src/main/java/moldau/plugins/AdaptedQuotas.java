@@ -62,7 +62,8 @@ final class AdaptedQuotas implements QuotaRules {
         return plugin.now("quotaMetricTags or quotaLimit", () -> {
             if (callback.quotaResetRequired(type)) limits.remove(kind);
             var known = limits.computeIfAbsent(kind, _ -> new ConcurrentHashMap<>());
-            Map<String, String> tags = callback.quotaMetricTags(type, AdaptedPrincipals.apaches(principal), clientId);
+            Map<String, String> tags =
+                    callback.quotaMetricTags(type, AdaptedPrincipals.toKafkaPrincipal(principal), clientId);
             if (tags == null) return null;
             Optional<Grant> grant = known.get(tags);
             if (grant == null) {

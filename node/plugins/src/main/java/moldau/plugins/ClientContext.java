@@ -14,7 +14,7 @@ record ClientContext(
     static ClientContext of(Request request) {
         return new ClientContext(request.listener().name(),
                 SecurityProtocol.valueOf(request.listener().authentication().protocol().name()),
-                AdaptedPrincipals.apaches(request.principal()), address(request.host()), request.api().key(),
+                AdaptedPrincipals.toKafkaPrincipal(request.principal()), address(request.host()), request.api().key(),
                 request.version(), request.clientId(), request.correlationId());
     }
 

@@ -6,9 +6,9 @@ import moldau.broker.plugin.PrincipalMaker;
 /// The `SaslServer` that a principal builder sees after authentication. It exposes the mechanism, the user and the
 /// negotiated properties.
 public class FinishedLogin implements SaslServer {
-    private final PrincipalMaker.Arrival arrival;
+    private final PrincipalMaker.Context arrival;
 
-    protected FinishedLogin(PrincipalMaker.Arrival arrival) {
+    protected FinishedLogin(PrincipalMaker.Context arrival) {
         this.arrival = arrival;
     }
 

@@ -10,9 +10,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Reading;
 import moldau.base.metrics.Readings;
-import moldau.base.metrics.Spread;
 import org.apache.kafka.common.ClusterResource;
 import org.apache.kafka.common.ClusterResourceListener;
 import org.apache.kafka.common.MetricName;
@@ -120,7 +120,7 @@ final class ReportedMetrics {
                 case Reading.Value(double value) -> put.accept("", value);
                 case Reading.Count(long count) -> put.accept("-total", (double) count);
                 case Reading.Text(String text) -> put.accept("", text);
-                case Reading.Values(Spread spread) -> {
+                case Reading.Values(HistogramSnapshot spread) -> {
                     put.accept("-total", (double) spread.count());
                     put.accept("-sum", spread.sum() / metric.kind().unit());
                     put.accept("-p50", spread.quantile(0.5) / metric.kind().unit());

@@ -34,10 +34,10 @@ final class ExporterMetrics {
         return Metric.attribute("kafka", "topic", name, help);
     }
 
-    static void tell(Vitals.Glance glance, int nodeId, Readings to) {
-        ClusterImage image = glance.image();
-        if (image == null || glance.partitions() == null) return;
-        for (PartitionFigures each : glance.partitions()) {
+    static void tell(Vitals.Summary summary, int nodeId, Readings to) {
+        ClusterImage image = summary.image();
+        if (image == null || summary.partitions() == null) return;
+        for (PartitionFigures each : summary.partitions()) {
             if (each.replicas() == null) continue;
             to.value(END, each.log().highWatermark(), tags(each.topic(), each.partition()));
             to.value(START, each.log().start(), tags(each.topic(), each.partition()));

@@ -212,11 +212,11 @@ final class HttpEndpoints implements AutoCloseable {
         boolean isHttps = isEncrypted(address);
         var each = new CallerRoutes(access(node, callers, isHttps, isHttps), services, _ -> new Routes());
         parts.add(each);
-        RegistryRoutes.Door door = call -> registry.as(each.clients(call));
+        RegistryRoutes.Authenticator authenticator = call -> registry.as(each.clients(call));
         var place = new HttpListener.Place(address.getHost(), address.getPort() < 0 ? REGISTRY_PORT : address.getPort(),
                 false, isEncrypted(address) ? new NodeClients(node.settings()).certificate(node) : null, services);
         try {
-            HttpListener listener = HttpListener.start(place, new RegistryRoutes(door).answerAlone());
+            HttpListener listener = HttpListener.start(place, new RegistryRoutes(authenticator).answerAlone());
             parts.addFirst(listener);
             LOG.info("The schema registry is at {}", listener.address());
         } catch (IOException e) {

@@ -13,10 +13,10 @@ import javax.management.DynamicMBean;
 import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.ReflectionException;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Rate;
 import moldau.base.metrics.Reading;
-import moldau.base.metrics.Spread;
 
 /// One MBean: a gauge, a meter or a histogram with the attributes that Apache Kafka's have, or several figures
 /// that are attributes of one. It is read only.
@@ -37,7 +37,7 @@ final class MetricBean implements DynamicMBean {
     /// The latest reading of one metric.
     ///
     /// @param recent the recent values of a histogram; null for other kinds
-    record Part(Metric metric, Reading reading, Spread recent) {}
+    record Part(Metric metric, Reading reading, HistogramSnapshot recent) {}
 
     private final JmxMetrics all;
     private final Rate rate;
@@ -62,7 +62,7 @@ final class MetricBean implements DynamicMBean {
     private static long count(Reading reading) {
         return switch (reading) {
             case Reading.Count(long count) -> count;
-            case Reading.Values(Spread spread) -> spread.count();
+            case Reading.Values(HistogramSnapshot spread) -> spread.count();
             case Reading.Value _, Reading.Text _ -> -1;
         };
     }
@@ -91,7 +91,7 @@ final class MetricBean implements DynamicMBean {
             case Reading.Value(double value) -> isWhole && value == Math.rint(value) ? (Object) (long) value : value;
             case Reading.Count(long count) -> count;
             case Reading.Text(String text) -> text;
-            case Reading.Values(Spread spread) -> spread.mean();
+            case Reading.Values(HistogramSnapshot spread) -> spread.mean();
         };
     }
 
@@ -119,7 +119,7 @@ final class MetricBean implements DynamicMBean {
 
     private static void histogram(Map<String, Object> found, Part part) {
         double unit = part.metric.kind().unit();
-        Spread recent = part.recent;
+        HistogramSnapshot recent = part.recent;
         found.put("Count", count(part.reading));
         found.put("Mean", recent.mean() / unit);
         found.put("StdDev", recent.deviation() / unit);

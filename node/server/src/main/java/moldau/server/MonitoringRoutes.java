@@ -82,7 +82,7 @@ final class MonitoringRoutes {
     }
 
     private List<String> unready() {
-        List<String> hindrances = vitals.hindrances();
+        List<String> hindrances = vitals.reasonsNotReady();
         return hindrances.isEmpty() ? probes.backlog() : hindrances;
     }
 
@@ -99,7 +99,7 @@ final class MonitoringRoutes {
         process.reportJvm(readings);
         watch.tell(readings);
         if (groups != null) {
-            ExporterMetrics.tell(vitals.glance(), nodeId, readings);
+            ExporterMetrics.tell(vitals.summary(), nodeId, readings);
             groups.tell(readings);
         }
         String text = Exposition.text(readings, recent, System.nanoTime());

@@ -57,7 +57,7 @@ class RenewedKeysTest {
     }
 
     private static String keys() {
-        return new Authority("CN=ca").issue(Authority.Wish.of("CN=node", "127.0.0.1", "localhost")).bothPem();
+        return new Authority("CN=ca").issue(Authority.Spec.of("CN=node", "127.0.0.1", "localhost")).bothPem();
     }
 
     private static boolean shows(Server server, Path certificate) {

@@ -13,7 +13,7 @@ import moldau.http.CallerClients;
 import moldau.http.HttpListener;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.status.BrokerMake;
+import moldau.status.BrokerVendor;
 
 /// The web console that `moldau console` runs. It is a client of any Kafka cluster, and acts as the user who started
 /// it.
@@ -50,7 +50,7 @@ public final class StandaloneConsole implements AutoCloseable {
         boolean hasRegistryLogin = cluster.schemas().shownUrl().orElse("").contains("@");
         key = cluster.isSecured() || hasRegistryLogin ? HttpListener.random() : null;
         api = Apis.standalone(cluster, Map.of("isStandalone", true, "isReadOnly", mode == Mode.READ_ONLY,
-                "isOtherKafka", BrokerMake.isOtherKafka(cluster.quickAdmin()),
+                "isOtherKafka", BrokerVendor.isOtherKafka(cluster.quickAdmin()),
                 "commandOptions", setup.commandOptions, "scriptOptions", setup.scriptOptions));
         console = Console.start("127.0.0.1", setup.port, setup.mayMove,
                 new Routes().get(ENTRANCE, this::enter).get("/api/*", this::answer).post("/api/*", this::answer));

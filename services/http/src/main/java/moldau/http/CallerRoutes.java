@@ -125,7 +125,7 @@ public final class CallerRoutes implements AutoCloseable {
     }
 
     private void logIn(Call call) throws IOException, InterruptedException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         String user = given.text("user");
         if (!logins.logIn(call, user, given.text("password"))) {
             throw new Refusal(403, "The user name or password is incorrect");

@@ -97,12 +97,12 @@ public final class HttpListener implements AutoCloseable {
     /// @param connectionsMax beyond which new connections wait to be accepted; a small heap allows fewer
     public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
         // With TLS the Host header needs no check, because the browser verifies the name against the certificate.
-        Gate gate = new Gate(place.tls == null ? names(place.host) : null, place.publicUrl);
-        routes.get("/api/token", call -> call.text(200, gate.token()));
+        OriginCheck originCheck = new OriginCheck(place.tls == null ? names(place.host) : null, place.publicUrl);
+        routes.get("/api/token", call -> call.text(200, originCheck.token()));
         long affordable =
                 place.context.memory().totalBytes() / 2 / (place.tls == null ? CONNECTION_BYTES : TLS_CONNECTION_BYTES);
         for (int tried = 0; ; tried++) {
-            Server server = server(place, place.port + tried, new Dispatcher(routes, gate, place.context));
+            Server server = server(place, place.port + tried, new Dispatcher(routes, originCheck, place.context));
             server.addBean(new NetworkConnectionLimit(Math.clamp(affordable, 1, connectionsMax), server));
             try {
                 server.start();
@@ -215,13 +215,13 @@ public final class HttpListener implements AutoCloseable {
 
     private static final class Dispatcher extends Handler.Abstract {
         private final Routes routes;
-        private final Gate gate;
+        private final OriginCheck originCheck;
         private final ServiceContext context;
 
-        Dispatcher(Routes routes, Gate gate, ServiceContext context) {
+        Dispatcher(Routes routes, OriginCheck originCheck, ServiceContext context) {
             this.context = context;
             this.routes = routes;
-            this.gate = gate;
+            this.originCheck = originCheck;
         }
 
         @Override
@@ -251,8 +251,8 @@ public final class HttpListener implements AutoCloseable {
             HttpFields headers = request.getHeaders();
             // A browser never adds a bearer token by itself, so a request with one comes from a program.
             boolean isProgram = found.route().callers() == Routes.Callers.OWN_PAGES && call.bearerToken() != null;
-            gate.admit(isProgram ? Routes.Callers.PROGRAMS : found.route().callers(),
-                    call.method(), headers.get("Host"), headers.get("Origin"), headers.get(Gate.TOKEN_HEADER),
+            originCheck.admit(isProgram ? Routes.Callers.PROGRAMS : found.route().callers(),
+                    call.method(), headers.get("Host"), headers.get("Origin"), headers.get(OriginCheck.TOKEN_HEADER),
                     headers.get("Content-Type"));
             found.route().answerer().answer(call.with(found.parts()));
             return null;

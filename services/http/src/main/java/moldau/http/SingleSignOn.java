@@ -114,7 +114,7 @@ public final class SingleSignOn {
     }
 
     private void begin(Call call) throws IOException {
-        String to = Given.of(call.body()).text("to", "");
+        String to = JsonBody.of(call.body()).text("to", "");
         if (!OWN_PAGE.matcher(to).matches()) throw new Refusal(400, "A login can only lead to a page of this console");
         String origin = call.header("Origin");
         String next;
@@ -131,7 +131,7 @@ public final class SingleSignOn {
     }
 
     private void finish(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         LoginAttempts.Begun begun;
         Session session;
         try {
@@ -150,7 +150,7 @@ public final class SingleSignOn {
     }
 
     /// @param given the query parameters of the provider's redirect
-    private Session redeem(Given given, Attempt attempt) {
+    private Session redeem(JsonBody given, Attempt attempt) {
         if (!given.text("iss", provider.issuer()).equals(provider.issuer())) {
             throw new Refusal(403, "The response comes from another identity provider");
         }

@@ -27,7 +27,7 @@ public final class NodeHistory {
     private static final int SUMMED_MAX = 720;
 
     /// A time series with one sample for every step. The sample of a step without measurements is empty.
-    public record Course(long fromMs, long stepMs, List<HistorySample> samples) {}
+    public record TimeSeries(long fromMs, long stepMs, List<HistorySample> samples) {}
 
     private final HistoryRing fine;
     private final HistoryRing coarse;
@@ -64,7 +64,7 @@ public final class NodeHistory {
     }
 
     /// Returns the time series of the node, a topic or a group, in about `points` steps or fewer.
-    public Course course(Measured of, long fromMs, long toMs, int points, long nowMs) {
+    public TimeSeries course(Measured of, long fromMs, long toMs, int points, long nowMs) {
         long stepMs = step(fromMs, toMs, points, nowMs);
         long firstMs = fromMs - fromMs % stepMs;
         var folds = new ArrayList<SampleFold>();
@@ -73,17 +73,17 @@ public final class NodeHistory {
                 (each, weight) -> folds.get((int) ((each.atMs() - firstMs) / stepMs)).add(each, weight));
         var samples = new ArrayList<HistorySample>();
         for (SampleFold each : folds) samples.add(each.result(firstMs + samples.size() * stepMs));
-        return new Course(firstMs, stepMs, samples);
+        return new TimeSeries(firstMs, stepMs, samples);
     }
 
     /// Aggregates a time range into a single sample. The range is widened to the boundaries of the stored samples.
-    public Course all(long fromMs, long toMs, long nowMs) {
+    public TimeSeries all(long fromMs, long toMs, long nowMs) {
         long stepMs = step(fromMs, toMs, SUMMED_MAX, nowMs) < COARSE_STEP_MS ? STEP_MS : COARSE_STEP_MS;
         long firstMs = fromMs - fromMs % stepMs;
         long endMs = Math.ceilDiv(toMs, stepMs) * stepMs;
         var fold = new SampleFold();
         read(firstMs, endMs, stepMs, _ -> true, fold::add);
-        return new Course(firstMs, endMs - firstMs, List.of(fold.result(firstMs)));
+        return new TimeSeries(firstMs, endMs - firstMs, List.of(fold.result(firstMs)));
     }
 
     private static long step(long fromMs, long toMs, int points, long nowMs) {

@@ -33,12 +33,13 @@ public final class GroupSurvey {
     /// @param behindMs the age of the oldest unread record. Above a minute, it may leave out partitions whose records
     ///     could not be read.
     /// @param leftMs how long until retention may delete that record; -1 also if it never does
-    public record Fare(String group, boolean hasMembers, long lag, double readPerSecond, long behindMs, long leftMs) {}
+    public record GroupStats(
+            String group, boolean hasMembers, long lag, double readPerSecond, long behindMs, long leftMs) {}
 
     /// @param isWhole whether all brokers answered, so that a group that is not named is gone
-    public record Fares(List<Fare> all, boolean isWhole) {
-        public static final Fares UNKNOWN = new Fares(List.of(), false);
-        public static final Fares NONE = new Fares(List.of(), true);
+    public record AllGroupStats(List<GroupStats> all, boolean isWhole) {
+        public static final AllGroupStats UNKNOWN = new AllGroupStats(List.of(), false);
+        public static final AllGroupStats NONE = new AllGroupStats(List.of(), true);
     }
 
     private record Ends(long atMs, Map<TopicPartition, Long> all) {}
@@ -56,7 +57,7 @@ public final class GroupSurvey {
     /// Measures all groups once. Blocks.
     ///
     /// @param brokers the ids of the running brokers
-    public Fares look(Admin admin, List<Integer> brokers) {
+    public AllGroupStats look(Admin admin, List<Integer> brokers) {
         var groups = new HashMap<String, GroupPosition>();
         boolean isWhole = true;
         for (int broker : brokers) {
@@ -76,19 +77,19 @@ public final class GroupSurvey {
         Map<String, List<PartitionLag>> lags = LagCount.of(admin, shuffled, ends);
         times.learn(admin, lags.values().stream().flatMap(List::stream)
                 .filter(each -> isOlderThanTrail(each.partition(), each.next())), brokers);
-        var fares = new ArrayList<Fare>();
+        var fares = new ArrayList<GroupStats>();
         for (GroupPosition each : groups.values()) fares.add(fare(each, lags.get(each.name()), now));
         before = groups;
         trail.add(now);
         if (trail.size() > LOOKS_MAX) trail.remove();
-        return new Fares(fares, isWhole);
+        return new AllGroupStats(fares, isWhole);
     }
 
-    private Fare fare(GroupPosition group, List<PartitionLag> lags, Ends now) {
+    private GroupStats fare(GroupPosition group, List<PartitionLag> lags, Ends now) {
         LagTotal total = LagTotal.of(lags.stream()
                 .map(each -> each.timed(lag -> writtenMs(lag, now), times.retention(), now.atMs)).toList());
-        return new Fare(group.name(), !GroupPosition.isEmpty(group.group()), total.records(), readPerSecond(group, now),
-                total.hasUnknownLag() ? UNKNOWN : total.behindMs(), total.leftMs());
+        return new GroupStats(group.name(), !GroupPosition.isEmpty(group.group()), total.records(),
+                readPerSecond(group, now), total.hasUnknownLag() ? UNKNOWN : total.behindMs(), total.leftMs());
     }
 
     private boolean isOlderThanTrail(TopicPartition partition, long offset) {

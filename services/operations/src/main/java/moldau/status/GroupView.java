@@ -31,7 +31,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     /// The protocol types of groups that consume records, unlike Connect's workers. A group without members may have an
     /// empty type.
     private static final List<String> READING_PROTOCOLS = List.of("", "consumer", "share", "streams");
-    public static final Moments AXIS = new Moments(4_000);
+    public static final TimeAxis AXIS = new TimeAxis(4_000);
 
     /// @param records the lag in records; -1 unless it is known for all partitions
     /// @param behindMs the age of the oldest unread record; 0 if there is none, -1 if unknown
@@ -54,8 +54,8 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         /// Returns this row with its figures unknown, for a group whose coordinator does not respond.
         private Row unknown(int passed) {
             long[] moved = movedOn(this, passed);
-            moved[Moments.COUNT - 1] = Moments.UNKNOWN;
-            return new Row(name, kind, "Unknown", topics, Moments.UNKNOWN, Moments.UNKNOWN, Retention.NEVER, moved);
+            moved[TimeAxis.COUNT - 1] = TimeAxis.UNKNOWN;
+            return new Row(name, kind, "Unknown", topics, TimeAxis.UNKNOWN, TimeAxis.UNKNOWN, Retention.NEVER, moved);
         }
     }
 
@@ -102,7 +102,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         var times = new LagTimes(writtenAt, retention);
         if (isWhole) times.learn(admin, lags.values().stream().flatMap(List::stream), brokers);
         var rows = new ArrayList<Row>();
-        int passed = before == null ? Moments.COUNT : AXIS.between(before.atMs, now);
+        int passed = before == null ? TimeAxis.COUNT : AXIS.between(before.atMs, now);
         groups.forEach((name, each) -> {
             // A classic group's assignment also names topics that the caller may not describe.
             List<PartitionLag> visible = lags.get(name).stream()
@@ -120,9 +120,9 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     ///
     /// @param before null for a new group
     private static long[] movedOn(Row before, int moments) {
-        long[] trend = new long[Moments.COUNT];
-        Arrays.fill(trend, Moments.UNKNOWN);
-        if (before != null) System.arraycopy(before.trend, moments, trend, 0, Moments.COUNT - moments);
+        long[] trend = new long[TimeAxis.COUNT];
+        Arrays.fill(trend, TimeAxis.UNKNOWN);
+        if (before != null) System.arraycopy(before.trend, moments, trend, 0, TimeAxis.COUNT - moments);
         return trend;
     }
 
@@ -134,10 +134,10 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         // serve as a sample.
         boolean isSample = total.knownBehindMs() > 0 && lags.stream().filter(each -> each.behindMs() < 0)
                 .allMatch(each -> each.needsRecordTime() && !writtenAt.isUnreadable(each.partition()));
-        long behindMs = isHidden ? Moments.UNKNOWN : isSample ? total.knownBehindMs() : total.behindMs();
-        trend[Moments.COUNT - 1] = behindMs;
+        long behindMs = isHidden ? TimeAxis.UNKNOWN : isSample ? total.knownBehindMs() : total.behindMs();
+        trend[TimeAxis.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(),
                 lags.stream().map(each -> each.partition().topic()).distinct().toList(),
-                isHidden ? Moments.UNKNOWN : total.records(), behindMs, total.leftMs(), trend);
+                isHidden ? TimeAxis.UNKNOWN : total.records(), behindMs, total.leftMs(), trend);
     }
 }

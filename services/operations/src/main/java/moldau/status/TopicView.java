@@ -24,7 +24,7 @@ public record TopicView(
         long atMs, DescribeClusterResponse cluster, List<DescribeClusterResponse.Broker> away,
         List<MetadataResponse.Topic> topics, Map<TopicPartition, Long> ends, Map<String, Size> sizes,
         TopicTraffic traffic, boolean isWhole) {
-    public static final Moments AXIS = new Moments(2_000);
+    public static final TimeAxis AXIS = new TimeAxis(2_000);
     /// With more topics than this, the first view has only metadata, so that it appears quickly.
     private static final int MANY = 500;
     /// After a pause this long, a large cluster's view first shows the old figures, while the new ones are loaded.
@@ -104,7 +104,7 @@ public record TopicView(
     public float rate(MetadataResponse.Topic topic) {
         boolean isMeasured = topic.partitions().stream()
                 .allMatch(each -> ends.containsKey(new TopicPartition(topic.name(), each.partitionIndex())));
-        return isMeasured ? traffic.rate(topic.name()) : Moments.UNKNOWN;
+        return isMeasured ? traffic.rate(topic.name()) : TimeAxis.UNKNOWN;
     }
 
     private TopicTraffic traffic(Map<TopicPartition, Long> later, long nowMs) {

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 
 class GroupViewTest {
     private static GroupView.Row group(String name, long leftMs, long... behindSeconds) {
-        long[] trend = new long[Moments.COUNT];
-        Arrays.fill(trend, Moments.UNKNOWN);
+        long[] trend = new long[TimeAxis.COUNT];
+        Arrays.fill(trend, TimeAxis.UNKNOWN);
         for (int i = 0; i < behindSeconds.length; i++) {
-            trend[Moments.COUNT - behindSeconds.length + i] = behindSeconds[i] * 1_000;
+            trend[TimeAxis.COUNT - behindSeconds.length + i] = behindSeconds[i] * 1_000;
         }
-        return new GroupView.Row(name, "classic", "Stable", List.of("t"), 1, trend[Moments.COUNT - 1], leftMs, trend);
+        return new GroupView.Row(name, "classic", "Stable", List.of("t"), 1, trend[TimeAxis.COUNT - 1], leftMs, trend);
     }
 
     /// The lag in records and in time of a group that stands at offset 0 of the first partitions of a topic.
@@ -31,7 +31,7 @@ class GroupViewTest {
         for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Groups.Committed(0, -1, ""));
         var group = ListGroupsResponse.Group.DEFAULT.withGroupId("g").withProtocolType(protocolType);
         List<PartitionLag> lags = LagCount.byOffsets(new GroupPosition(group, committed, Set.of(), 0), Map.of(), ends);
-        GroupView.Row row = GroupView.row(group, lags, new WrittenAt(null), new long[Moments.COUNT]);
+        GroupView.Row row = GroupView.row(group, lags, new WrittenAt(null), new long[TimeAxis.COUNT]);
         return List.of(row.records(), row.behindMs());
     }
 

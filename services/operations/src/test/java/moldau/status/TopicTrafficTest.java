@@ -33,6 +33,6 @@ class TopicTrafficTest {
     }
 
     private static float[] last(TopicTraffic traffic, int count) {
-        return Arrays.copyOfRange(traffic.trend(List.of("a")), Moments.COUNT - count, Moments.COUNT);
+        return Arrays.copyOfRange(traffic.trend(List.of("a")), TimeAxis.COUNT - count, TimeAxis.COUNT);
     }
 }

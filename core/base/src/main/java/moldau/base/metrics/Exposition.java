@@ -77,13 +77,13 @@ public final class Exposition {
                     with.addAll(List.of(metric.name(), text));
                     sample(name, with, null, 1);
                 }
-                case Reading.Values(Spread spread) -> summary(metric, name, tags, spread);
+                case Reading.Values(HistogramSnapshot spread) -> summary(metric, name, tags, spread);
             }
         });
     }
 
-    private void summary(Metric metric, String name, List<String> tags, Spread all) {
-        Spread now = recent.of(metric, tags, all, nowNanos);
+    private void summary(Metric metric, String name, List<String> tags, HistogramSnapshot all) {
+        HistogramSnapshot now = recent.of(metric, tags, all, nowNanos);
         double unit = metric.kind().unit();
         for (String each : QUANTILES) {
             double value = now.count() == 0 ? Double.NaN : now.quantile(Double.parseDouble(each)) / unit;

@@ -6,7 +6,7 @@ public sealed interface Reading {
 
     record Count(long count) implements Reading {}
 
-    record Values(Spread spread) implements Reading {}
+    record Values(HistogramSnapshot spread) implements Reading {}
 
     /// A word, such as a state.
     record Text(String text) implements Reading {}
@@ -17,7 +17,7 @@ public sealed interface Reading {
             case Value(double value) -> new Value(value + ((Value) other).value);
             case Count(long count) -> new Count(count + ((Count) other).count);
             case Text _ -> other;
-            case Values(Spread spread) -> new Values(spread.plus(((Values) other).spread));
+            case Values(HistogramSnapshot spread) -> new Values(spread.plus(((Values) other).spread));
         };
     }
 }

@@ -31,7 +31,7 @@ public final class Readings {
 
     /// As [#value].
     public void spread(Metric metric, Histogram histogram, String... tags) {
-        add(metric, new Reading.Values(Spread.of(histogram)), tags);
+        add(metric, new Reading.Values(HistogramSnapshot.of(histogram)), tags);
     }
 
     private void add(Metric metric, Reading reading, String... tags) {

@@ -11,17 +11,17 @@ public final class Recent {
 
     private record Key(Metric metric, List<String> tags) {}
 
-    private record Kept(Spread older, Spread newer, long atNanos) {}
+    private record Kept(HistogramSnapshot older, HistogramSnapshot newer, long atNanos) {}
 
     private final Map<Key, Kept> kept = new HashMap<>();
 
     /// Returns the recent part of a histogram.
     ///
     /// @param now the cumulative histogram
-    public synchronized Spread of(Metric metric, List<String> tags, Spread now, long nowNanos) {
+    public synchronized HistogramSnapshot of(Metric metric, List<String> tags, HistogramSnapshot now, long nowNanos) {
         var key = new Key(metric, tags);
         Kept known = kept.get(key);
-        if (known == null) known = new Kept(Spread.NONE, Spread.NONE, nowNanos);
+        if (known == null) known = new Kept(HistogramSnapshot.NONE, HistogramSnapshot.NONE, nowNanos);
         if (nowNanos - known.atNanos >= KEPT_NANOS) known = new Kept(known.newer, now, nowNanos);
         kept.put(key, known);
         return now.since(known.older);

@@ -64,7 +64,7 @@ final class OsKerberos implements Kerberos {
 
     /// The JDK reads the file again when it has changed, so keys may be exchanged while a node runs.
     @Override
-    public Supplier<Talk> acceptor(String keytab, String principal) {
+    public Supplier<GssExchange> acceptor(String keytab, String principal) {
         KerberosPrincipal self = principal(principal);
         var subject = new Subject(false, Set.of(self), Set.of(), Set.of(key(keytab, self)));
         String service = self.getName().split("[/@]")[0];
@@ -122,7 +122,7 @@ final class OsKerberos implements Kerberos {
         }
 
         @Override
-        public Talk talk(String service, String host) {
+        public GssExchange talk(String service, String host) {
             return new Asking(subject, ticket.getClient().getName(), service, host);
         }
     }
@@ -135,7 +135,7 @@ final class OsKerberos implements Kerberos {
         }
     }
 
-    private static final class Asking implements Talk {
+    private static final class Asking implements GssExchange {
         private final Subject subject;
         private final SaslClient client;
         private final String service;
@@ -169,7 +169,7 @@ final class OsKerberos implements Kerberos {
         }
     }
 
-    private static final class Accepting implements Talk {
+    private static final class Accepting implements GssExchange {
         private final Subject subject;
         private final SaslServer server;
         private String peer = "";

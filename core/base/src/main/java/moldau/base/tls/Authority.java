@@ -66,16 +66,16 @@ public final class Authority {
     /// The contents of a certificate that is to be issued.
     ///
     /// @param hosts its subject alternative names: host names and IP addresses
-    public record Wish(String subject, List<String> hosts, Instant from, Instant until) {
+    public record Spec(String subject, List<String> hosts, Instant from, Instant until) {
         /// Describes a certificate that is valid from yesterday until tomorrow.
-        public static Wish of(String subject, String... hosts) {
+        public static Spec of(String subject, String... hosts) {
             Instant now = Instant.now();
-            return new Wish(subject, List.of(hosts), now.minusSeconds(86_400), now.plusSeconds(86_400));
+            return new Spec(subject, List.of(hosts), now.minusSeconds(86_400), now.plusSeconds(86_400));
         }
 
         /// Returns a copy that expires when this one becomes valid.
-        public Wish expired() {
-            return new Wish(subject, hosts, from.minusSeconds(864_000), from);
+        public Spec expired() {
+            return new Spec(subject, hosts, from.minusSeconds(864_000), from);
         }
     }
 
@@ -83,11 +83,11 @@ public final class Authority {
     ///
     /// @param name such as `CN=Test CA`
     public Authority(String name) {
-        this(Wish.of(name));
+        this(Spec.of(name));
     }
 
     /// @param own the contents of the authority's self-signed certificate
-    public Authority(Wish own) {
+    public Authority(Spec own) {
         this.keys = newKeys();
         this.name = new X500Principal(own.subject);
         this.certificate = sign(own, keys.getPublic(), true);
@@ -129,13 +129,13 @@ public final class Authority {
         return certificate;
     }
 
-    public Issued issue(Wish wish) {
+    public Issued issue(Spec wish) {
         KeyPair own = newKeys();
         return new Issued(sign(wish, own.getPublic(), false), own);
     }
 
     /// Issues a certificate, as PEM, for a public key whose private key stays with its owner.
-    public String issue(Wish wish, PublicKey key) {
+    public String issue(Spec wish, PublicKey key) {
         return pem(sign(wish, key, false));
     }
 
@@ -150,7 +150,7 @@ public final class Authority {
         }
     }
 
-    private X509Certificate sign(Wish wish, PublicKey subject, boolean isAuthority) {
+    private X509Certificate sign(Spec wish, PublicKey subject, boolean isAuthority) {
         byte[] signed = of(0x30,
                 of(0xa0, of(2, bytes(2))),
                 of(2, serial(wish, subject)),
@@ -173,7 +173,7 @@ public final class Authority {
     }
 
     /// Derives a unique serial number without a counter, by hashing: two certificates differ in their keys or validity.
-    private static byte[] serial(Wish wish, PublicKey subject) {
+    private static byte[] serial(Spec wish, PublicKey subject) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(wish.toString().getBytes(StandardCharsets.UTF_8));
@@ -186,7 +186,7 @@ public final class Authority {
         }
     }
 
-    private static byte[] extensions(Wish wish, boolean isAuthority) {
+    private static byte[] extensions(Spec wish, boolean isAuthority) {
         byte[] constraints = of(0x30, of(6, CONSTRAINTS), TRUE,
                 of(4, isAuthority ? of(0x30, TRUE) : of(0x30)));
         if (wish.hosts.isEmpty()) return constraints;

@@ -98,17 +98,18 @@ public final class TlsNetwork implements Network {
 
             @Override
             public Connection.Events accepted(Endpoint peer) {
-                return new TlsConnection(TlsNetwork.this, () -> engines.accepting(peer), new Guest(accept, peer));
+                return new TlsConnection(
+                        TlsNetwork.this, () -> engines.accepting(peer), new PendingAccept(accept, peer));
             }
         });
     }
 
     /// An incoming connection, which is passed to the listener only after its handshake has succeeded.
-    private final class Guest implements TlsConnection.Above {
+    private final class PendingAccept implements TlsConnection.Above {
         private final Accept accept;
         private final Endpoint peer;
 
-        Guest(Accept accept, Endpoint peer) {
+        PendingAccept(Accept accept, Endpoint peer) {
             this.accept = accept;
             this.peer = peer;
         }

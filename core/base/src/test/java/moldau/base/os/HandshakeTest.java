@@ -16,7 +16,7 @@ import moldau.base.fault.Planted;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsIdentity.ClientCertificate;
 import moldau.base.tls.TlsNetwork;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 final class HandshakeTest {
     private static final Authority OURS = new Authority("CN=Ours");
     private static final Authority STRANGERS = new Authority("CN=Strangers");
-    private static final Wish NODE = Wish.of("CN=node", "127.0.0.1");
+    private static final Spec NODE = Spec.of("CN=node", "127.0.0.1");
     private static final int RECORD_BYTES = 16 << 10;
 
     private final OsStage stage = new OsStage();
@@ -65,7 +65,7 @@ final class HandshakeTest {
 
     @Test
     void aCertificateForAnotherHostIsRefusedUnlessNamesDoNotMatter() {
-        var elsewhere = key(OURS, Wish.of("CN=node", "10.9.8.7"));
+        var elsewhere = key(OURS, Spec.of("CN=node", "10.9.8.7"));
 
         meet(elsewhere, ClientCertificate.NONE, Map.of());
         assertTrue(atClient.contains("127.0.0.1"), atClient);
@@ -76,10 +76,10 @@ final class HandshakeTest {
 
     @Test
     void aClientShowsItsCertificateWhereOneIsRequired() {
-        meet(key(OURS, NODE), ClientCertificate.REQUIRED, key(OURS, Wish.of("CN=alice,O=Works")));
+        meet(key(OURS, NODE), ClientCertificate.REQUIRED, key(OURS, Spec.of("CN=alice,O=Works")));
         assertEquals("CN=alice,O=Works", certified);
 
-        meet(key(OURS, NODE), ClientCertificate.REQUIRED, key(STRANGERS, Wish.of("CN=alice")));
+        meet(key(OURS, NODE), ClientCertificate.REQUIRED, key(STRANGERS, Spec.of("CN=alice")));
         assertTrue(atListener.startsWith("it presented no certificate from a CA in the local truststore"), atListener);
 
         meet(key(OURS, NODE), ClientCertificate.REQUIRED, Map.of());
@@ -217,7 +217,7 @@ final class HandshakeTest {
                 TlsIdentity.read(settings, world::file, asked), (_, why) -> atListener = why);
     }
 
-    private static Map<String, String> key(Authority authority, Wish wish) {
+    private static Map<String, String> key(Authority authority, Spec wish) {
         var issued = authority.issue(wish);
         return Map.of("ssl.keystore.type", "PEM", "ssl.keystore.key", issued.keyPem(),
                 "ssl.keystore.certificate.chain", issued.certificatePem());

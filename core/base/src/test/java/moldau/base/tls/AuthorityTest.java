@@ -15,7 +15,7 @@ class AuthorityTest {
     void certificatesHaveTheExtensionsThatStrictClientsRequire() throws GeneralSecurityException {
         var authority = new Authority("CN=Test CA");
         X509Certificate issued = Authority.read(authority.pem(), authority.keyPem())
-                .issue(Authority.Wish.of("CN=node", "localhost")).certificate();
+                .issue(Authority.Spec.of("CN=node", "localhost")).certificate();
 
         assertTrue(authority.certificate().getKeyUsage()[KEY_CERT_SIGN]);
         String keyId = HexFormat.of().formatHex(authority.certificate().getExtensionValue("2.5.29.14"), 4, 24);

@@ -27,7 +27,7 @@ public final class TlsStage implements Stage {
 
     static TlsIdentity identity(String host) {
         var authority = new Authority("CN=Test CA");
-        Authority.Issued own = authority.issue(Authority.Wish.of("CN=node", host));
+        Authority.Issued own = authority.issue(Authority.Spec.of("CN=node", host));
         Settings settings = Settings.parse(SecuritySettings.TABLE, Map.of(
                 "ssl.keystore.type", "PEM",
                 "ssl.keystore.key", own.keyPem(),

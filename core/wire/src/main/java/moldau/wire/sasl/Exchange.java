@@ -64,7 +64,7 @@ interface Exchange {
     final class ByTicket implements Exchange {
         private final Tickets tickets;
         private final String host;
-        private Kerberos.Talk talk;
+        private Kerberos.GssExchange talk;
 
         ByTicket(Tickets tickets, String host) {
             this.tickets = tickets;

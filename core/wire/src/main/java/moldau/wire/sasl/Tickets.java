@@ -55,7 +55,7 @@ public final class Tickets {
     /// Starts a GSSAPI exchange with a host, and renews the ticket first if needed. Blocks, and is not thread-safe.
     ///
     /// @throws Malformed if there is no ticket
-    Kerberos.Talk talk(String host) {
+    Kerberos.GssExchange talk(String host) {
         long now = world.clock().wallMs();
         boolean isOver = ticket == null || now >= ticket.untilMs();
         if (isOver || now >= renewMs) renew(now, isOver);

@@ -32,7 +32,7 @@ class TicketsTest {
         private boolean isAway;
 
         @Override
-        public Supplier<Talk> acceptor(String keytab, String principal) {
+        public Supplier<GssExchange> acceptor(String keytab, String principal) {
             throw new AssertionError("nobody listens");
         }
 
@@ -58,7 +58,7 @@ class TicketsTest {
                 }
 
                 @Override
-                public Talk talk(String service, String host) {
+                public GssExchange talk(String service, String host) {
                     assertEquals("kafka/b1", service + "/" + host);
                     return null;
                 }

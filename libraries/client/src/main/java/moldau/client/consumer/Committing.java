@@ -30,7 +30,7 @@ final class Committing {
     void now(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         long begunNanos = System.nanoTime();
         try {
-            engine.commitOffsets(offsets, Patience.limited(timeout));
+            engine.commitOffsets(offsets, BlockingCalls.limited(timeout));
         } catch (Refused refused) {
             throw refusal(refused);
         } finally {

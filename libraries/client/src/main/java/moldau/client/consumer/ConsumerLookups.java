@@ -20,11 +20,11 @@ import moldau.wire.Errors;
 /// A consumer's lookups of offsets and metadata, which do not depend on its assignment.
 final class ConsumerLookups {
     private final Admin admin;
-    private final Patience patience;
+    private final BlockingCalls patience;
     private final byte isolation;
     private final boolean makesTopics;
 
-    ConsumerLookups(Admin admin, Patience patience, Given given) {
+    ConsumerLookups(Admin admin, BlockingCalls patience, Given given) {
         this.admin = admin;
         this.patience = patience;
         this.isolation = (byte) (given.get(ConsumerSettings.ISOLATION_LEVEL).equals("read_committed") ? 1 : 0);

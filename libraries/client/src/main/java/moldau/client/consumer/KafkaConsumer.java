@@ -51,7 +51,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private final String groupId;
     private final boolean isClassic;
     private final Duration timeout;
-    private final Patience patience = new Patience();
+    private final BlockingCalls patience = new BlockingCalls();
     private final SingleThreadGuard guard = new SingleThreadGuard();
     private final Committing committing;
     private final ConsumerLookups lookups;
@@ -198,7 +198,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     ///     Each poll retries that record until you [#seek] past it.
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        Duration limited = Patience.limited(timeout);
+        Duration limited = BlockingCalls.limited(timeout);
         return guard.use(() -> {
             if (selection.isNothing()) {
                 throw new IllegalStateException("There is nothing to poll: subscribe to topics or assign partitions.");
@@ -338,7 +338,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private long awaitPosition(TopicPartition partition, Duration timeout) {
-        return guard.use(() -> engine.position(partition, Patience.limited(timeout)));
+        return guard.use(() -> engine.position(partition, BlockingCalls.limited(timeout)));
     }
 
     @Override
@@ -556,7 +556,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     private void shutDown(CloseOptions option) {
         if (guard.isClosed()) return;
-        Duration limited = Patience.limited(option.timeout().orElse(CLOSE_TIMEOUT));
+        Duration limited = BlockingCalls.limited(option.timeout().orElse(CLOSE_TIMEOUT));
         guard.run(() -> {
             // A listener or a callback may call this again from within.
             if (!patience.stopWaking()) return;
@@ -567,7 +567,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
                 guard.close();
                 plugins.close();
             }
-            Patience.checkInterrupt();
+            BlockingCalls.checkInterrupt();
         });
     }
 }

@@ -43,7 +43,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaShareConsumer.class);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Patience patience = new Patience();
+    private final BlockingCalls patience = new BlockingCalls();
     private final SingleThreadGuard guard = new SingleThreadGuard();
     private final boolean isExplicit;
     private final Duration timeout;
@@ -128,7 +128,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
-        Duration limited = Patience.limited(timeout);
+        Duration limited = BlockingCalls.limited(timeout);
         return use(() -> {
             callBack();
             if (engine.topics().isEmpty()) throw new IllegalStateException("Subscribe to a topic before polling.");
@@ -185,7 +185,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     private Map<TopicIdPartition, Optional<KafkaException>> commitWithin(Duration timeout) {
-        Duration limited = Patience.limited(timeout);
+        Duration limited = BlockingCalls.limited(timeout);
         return use(() -> {
             callBack();
             if (!isExplicit) engine.acceptRest();
@@ -233,7 +233,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     /// Always throws `IllegalStateException`, because this client pushes no metrics to brokers.
     @Override
     public Uuid clientInstanceId(Duration timeout) {
-        Patience.limited(timeout);
+        BlockingCalls.limited(timeout);
         throw new IllegalStateException("This client sends no telemetry, so it has no instance id.");
     }
 
@@ -267,7 +267,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
     }
 
     private void shutDown(Duration timeout) {
-        Duration limited = Patience.limited(timeout);
+        Duration limited = BlockingCalls.limited(timeout);
         // A call from the acknowledgement callback must throw below, even if the callback runs during close().
         if (guard.isClosed() && !isCallingBack) return;
         run(() -> {

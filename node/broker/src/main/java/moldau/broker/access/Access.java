@@ -9,8 +9,8 @@ import moldau.base.audit.Audit;
 import moldau.broker.audit.Changes;
 import moldau.broker.connection.ConsoleClient;
 import moldau.broker.connection.Request;
-import moldau.broker.plugin.Judge;
-import moldau.state.access.Whom;
+import moldau.broker.plugin.RequestAuthorizer;
+import moldau.state.access.AclSubject;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
@@ -21,8 +21,8 @@ import moldau.wire.acl.ResourceType;
 public final class Access {
     private final ClusterImage image;
     private final Policy policy;
-    private final Judge judge;
-    private final Whom whom;
+    private final RequestAuthorizer judge;
+    private final AclSubject subject;
     private final Request request;
     /// Whether allowed operations are logged too. This is false with an authorizer plug-in, which logs them itself.
     private final boolean logsAll;
@@ -37,9 +37,9 @@ public final class Access {
     public Access(ClusterImage image, Policy policy, Request request, PluginDecisions ofPlugin) {
         this.image = image;
         this.policy = policy;
-        this.whom = new Whom(request.principal().toString(), request.host(), request.principal().groups());
+        this.subject = new AclSubject(request.principal().toString(), request.host(), request.principal().groups());
         this.request = request;
-        this.judge = widened(ofPlugin != null ? ofPlugin : policy.judge(image, whom));
+        this.judge = widened(ofPlugin != null ? ofPlugin : policy.judge(image, subject));
         this.logsAll = ofPlugin == null && Decisions.areAllLogged();
     }
 
@@ -48,13 +48,13 @@ public final class Access {
         isQuiet = ConsoleClient.hasSent(request) && !Changes.isOne(question);
     }
 
-    private Judge widened(Judge usual) {
-        return request.isOfNode() ? new NodeJudge(usual) : usual;
+    private RequestAuthorizer widened(RequestAuthorizer usual) {
+        return request.isOfNode() ? new NodeWorkAuthorizer(usual) : usual;
     }
 
     /// Whether the request comes from a node's own client whose principal has `ClusterAction`.
     public boolean isNode() {
-        return judge instanceof NodeJudge node && node.hasClusterAction();
+        return judge instanceof NodeWorkAuthorizer node && node.hasClusterAction();
     }
 
     /// Whether a broker asks a controller in its own name, as it does to create internal topics. The broker could
@@ -64,18 +64,18 @@ public final class Access {
     }
 
     /// Asks whether the topic may be read, so that the decision is known when a handler needs it.
-    void foresee(Uuid topicId) {
+    void preauthorize(Uuid topicId) {
         if (image.topic(topicId) instanceof TopicImage topic) readable().mayRead(image, topic.name());
     }
 
     /// Whether the principal is a super user.
     public boolean isUnbounded() {
-        return policy.superUsers().contains(whom.principal());
+        return policy.superUsers().contains(subject.principal());
     }
 
     /// Whether the request comes from this principal, such as `User:alice`.
     boolean isOf(String principal) {
-        return whom.principal().equals(principal);
+        return subject.principal().equals(principal);
     }
 
     /// Lets a broker that repairs its log read every topic in this request, as it could by fetching as a follower.
@@ -93,14 +93,14 @@ public final class Access {
             return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
         }
         return (now, topic) ->
-                widened(policy.judge(now, whom)).allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
+                widened(policy.judge(now, subject)).allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
     }
 
     /// Which topics a subscription by regular expression may match for the asker. A plug-in is not asked, because it
     /// may block the coordinator's event loop.
     public BiPredicate<ClusterImage, String> matchable() {
         return (now, topic) -> policy.plugin() != null
-                || widened(policy.judge(now, whom)).allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic, false);
+                || widened(policy.judge(now, subject)).allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic, false);
     }
 
     /// Whether the node creates a missing topic when a client asks for its metadata.
@@ -228,7 +228,7 @@ public final class Access {
 
     /// Most requests have nothing to report. A fetch may come here on the event loops of its partitions.
     private synchronized Decisions decisions() {
-        if (decisions == null) decisions = new Decisions(request, asked -> policy.verdict(image, whom, asked));
+        if (decisions == null) decisions = new Decisions(request, asked -> policy.verdict(image, subject, asked));
         return decisions;
     }
 }

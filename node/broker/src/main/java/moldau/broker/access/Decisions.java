@@ -108,7 +108,7 @@ public final class Decisions {
 
     private static String rule(Verdict verdict, boolean isAllowed) {
         if (verdict == null) return "Plugin";
-        // If the ACLs deny what was allowed, NodeJudge has allowed it as a node's own work.
+        // If the ACLs deny what was allowed, NodeWorkAuthorizer has allowed it as a node's own work.
         if (isAllowed && !verdict.isAllowed()) return "NodeWork";
         return switch (verdict.reason()) {
             case SUPER_USER -> "SuperUser";

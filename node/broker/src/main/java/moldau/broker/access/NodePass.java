@@ -16,7 +16,7 @@ import moldau.wire.ScramMechanism;
 ///
 /// ```text
 ///   <broker id> <address> <signature>    the client works for an HTTP caller at this address
-///   <broker id> self <signature>         the client does the node's own work: see NodeJudge
+///   <broker id> self <signature>         the client does the node's own work: see NodeWorkAuthorizer
 ///   <broker id> console <signature>      as a second line: the client is the console's, see ConsoleClient
 /// ```
 ///

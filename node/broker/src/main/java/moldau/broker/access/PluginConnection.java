@@ -33,25 +33,25 @@ public final class PluginConnection {
     }
 
     /// Asks for the decisions that the request's handler will need after the request was screened.
-    public void foresee(Access access, moldau.wire.message.Request question) {
+    public void preauthorize(Access access, moldau.wire.message.Request question) {
         switch (question) {
-            case ShareFetchRequest it -> it.topics().forEach(topic -> access.foresee(topic.topicId()));
-            case ShareAcknowledgeRequest it -> it.topics().forEach(topic -> access.foresee(topic.topicId()));
+            case ShareFetchRequest it -> it.topics().forEach(topic -> access.preauthorize(topic.topicId()));
+            case ShareAcknowledgeRequest it -> it.topics().forEach(topic -> access.preauthorize(topic.topicId()));
             case StreamsGroupHeartbeatRequest it when it.topology() != null -> {
                 for (var each : it.topology().subtopologies()) {
-                    each.stateChangelogTopics().forEach(topic -> foreseeCreation(access, topic.name()));
-                    each.repartitionSourceTopics().forEach(topic -> foreseeCreation(access, topic.name()));
+                    each.stateChangelogTopics().forEach(topic -> preauthorizeCreation(access, topic.name()));
+                    each.repartitionSourceTopics().forEach(topic -> preauthorizeCreation(access, topic.name()));
                 }
             }
             default -> { }
         }
         SessionTopics topics = sessions.get(question.api());
         if (topics == null) return;
-        if (question.api() == Api.STREAMS_GROUP_HEARTBEAT) topics.forEach(topic -> foreseeCreation(access, topic));
+        if (question.api() == Api.STREAMS_GROUP_HEARTBEAT) topics.forEach(topic -> preauthorizeCreation(access, topic));
         else topics.forEach(topic -> access.readable().mayRead(access.image(), topic));
     }
 
-    private static void foreseeCreation(Access access, String topic) {
+    private static void preauthorizeCreation(Access access, String topic) {
         if (access.image().topic(topic) == null) access.mayCreate(topic);
     }
 

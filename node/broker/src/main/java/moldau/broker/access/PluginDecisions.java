@@ -8,21 +8,21 @@ import java.util.function.Supplier;
 import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
-import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
+import moldau.broker.plugin.RequestAuthorizer;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
 
 /// The decisions of an authorizer plug-in about one request. A plug-in may block, for example on an HTTP call, so it
 /// is called off the event loops. Code that needs decisions runs with [#attempt], which collects the missing ones.
 /// [#obtain] gets them from the plug-in, and the code runs again, until no decision is missing.
-public final class PluginDecisions implements Judge {
+public final class PluginDecisions implements RequestAuthorizer {
     /// @param name null asks about any resource of the type
     private record Question(AclOperation operation, ResourceType type, String name, boolean isNamed) {}
 
     private final PluginAuthorizer plugin;
     private final Request request;
-    private final Judge blocking;
+    private final RequestAuthorizer blocking;
     private final Map<Question, Boolean> known = new ConcurrentHashMap<>();
     private Set<Question> missing = Set.of();
     private volatile boolean isAttempting;

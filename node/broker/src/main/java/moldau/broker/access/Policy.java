@@ -5,11 +5,11 @@ import java.util.Set;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.BrokerSettings;
-import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
+import moldau.broker.plugin.RequestAuthorizer;
+import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
 import moldau.state.access.Verdict;
-import moldau.state.access.Whom;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
@@ -29,27 +29,27 @@ public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer pl
     }
 
     /// Decides by the ACLs in the metadata.
-    private record ByRules(Authorizer rules, Whom whom) implements Judge {
+    private record ByRules(Authorizer rules, AclSubject subject) implements RequestAuthorizer {
         @Override
         public boolean allows(AclOperation operation, ResourceType type, String name, boolean isNamed) {
-            return rules.allows(whom, operation, type, name);
+            return rules.allows(subject, operation, type, name);
         }
 
         @Override
         public boolean allowsAny(AclOperation operation, ResourceType type) {
-            return rules.allowsAny(whom, operation, type);
+            return rules.allowsAny(subject, operation, type);
         }
     }
 
     /// Returns the rule that decides, or null if a plug-in does.
-    Verdict verdict(ClusterImage image, Whom whom, Decisions.Asked asked) {
+    Verdict verdict(ClusterImage image, AclSubject subject, Decisions.Asked asked) {
         if (plugin != null) return null;
         return new Authorizer(image.acls(), superUsers, isOpen)
-                .decide(whom, asked.operation(), asked.type(), asked.name());
+                .decide(subject, asked.operation(), asked.type(), asked.name());
     }
 
     /// Returns the judge that decides by the ACLs of this image.
-    Judge judge(ClusterImage image, Whom whom) {
-        return new ByRules(new Authorizer(image.acls(), superUsers, isOpen), whom);
+    RequestAuthorizer judge(ClusterImage image, AclSubject subject) {
+        return new ByRules(new Authorizer(image.acls(), superUsers, isOpen), subject);
     }
 }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.broker.share.ShareStateMessages;
-import moldau.state.share.StateAnswer;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
@@ -151,7 +151,7 @@ final class ShareScreens {
     static Screened state(Access access, Request question) {
         return access.may(AclOperation.CLUSTER_ACTION) ? Screened.all(question)
                 : Screened.refused(ShareStateMessages.response(question,
-                        Stream.generate(() -> StateAnswer.refusal(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                        Stream.generate(() -> ShareStateResult.refusal(Errors.CLUSTER_AUTHORIZATION_FAILED,
                                 null)).iterator()));
     }
 

@@ -89,7 +89,7 @@ final class Guarded implements Handler {
         moldau.wire.message.Request question = read(request);
         Verdict verdict = decisions.attempt(() -> {
             Verdict result = screen(new Access(image, policy, request, decisions), question);
-            if (result.screened.refusal() == null) connection.foresee(result.access, question);
+            if (result.screened.refusal() == null) connection.preauthorize(result.access, question);
             return result;
         });
         if (verdict != null) {

@@ -12,10 +12,10 @@ import moldau.broker.share.ShareStateMessages;
 import moldau.state.cluster.Features;
 import moldau.state.group.GroupErrors;
 import moldau.state.group.share.ShareErrands;
-import moldau.state.group.share.ShareOffsets.Leave;
+import moldau.state.group.share.ShareOffsets.Permission;
 import moldau.state.share.SharePartitionKey;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 import moldau.wire.message.ShareGroupDescribeRequest;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -36,17 +36,17 @@ final class ShareGroupApis {
     ///
     /// @param leave whether the group coordinator has allowed the operation
     /// @param answers one for each of `questions`; there are none unless `leave` is granted
-    record Outcome(Leave leave, List<StateQuestion> questions, List<StateAnswer> answers) {
+    record Outcome(Permission leave, List<ShareStateRequest> questions, List<ShareStateResult> answers) {
         static Outcome refused(short error, String why) {
-            return new Outcome(new Leave(error, why), List.of(), List.of());
+            return new Outcome(new Permission(error, why), List.of(), List.of());
         }
 
-        /// The first refusal by a share coordinator about these partitions; [StateAnswer#DONE] if there is none.
-        StateAnswer about(Predicate<SharePartitionKey> which) {
+        /// The first refusal by a share coordinator about these partitions; [ShareStateResult#DONE] if there is none.
+        ShareStateResult about(Predicate<SharePartitionKey> which) {
             for (int i = 0; i < questions.size(); i++) {
                 if (answers.get(i).isRefusal() && which.test(questions.get(i).key())) return answers.get(i);
             }
-            return StateAnswer.DONE;
+            return ShareStateResult.DONE;
         }
     }
 
@@ -103,21 +103,21 @@ final class ShareGroupApis {
 
     /// Deletes the share coordinators' state of a group that is about to be deleted, if it is a share group.
     ///
-    /// @param done gets the error that prevents the group's deletion, or [Leave#GRANTED]
-    void forget(Request request, String group, Consumer<Leave> done) {
-        GroupCoordinators.Question<ShareErrands<Leave>> all =
+    /// @param done gets the error that prevents the group's deletion, or [Permission#GRANTED]
+    void forget(Request request, String group, Consumer<Permission> done) {
+        GroupCoordinators.Question<ShareErrands<Permission>> all =
                 (coordinator, caller, _) -> coordinator.shareOffsets().delete(caller, group, _ -> true);
         change(request, group, all, it -> {
-            StateAnswer refusal = it.about(_ -> true);
-            done.accept(it.leave().error() == Errors.GROUP_ID_NOT_FOUND ? Leave.GRANTED
-                    : refusal.isRefusal() ? new Leave(refusal.error(), refusal.why()) : it.leave());
+            ShareStateResult refusal = it.about(_ -> true);
+            done.accept(it.leave().error() == Errors.GROUP_ID_NOT_FOUND ? Permission.GRANTED
+                    : refusal.isRefusal() ? new Permission(refusal.error(), refusal.why()) : it.leave());
         });
     }
 
     /// Gets the state changes from the group coordinator, sends them to the share coordinators, and reports the results
     /// back.
     void change(
-            Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
+            Request request, String group, GroupCoordinators.Question<ShareErrands<Permission>> question,
             Consumer<Outcome> done) {
         routing.ask(request, group, question, it -> {
             if (it.questions().isEmpty()) done.accept(new Outcome(it.answer(), List.of(), List.of()));
@@ -125,12 +125,12 @@ final class ShareGroupApis {
         }, why -> done.accept(Outcome.refused(GroupErrors.code(why), null)));
     }
 
-    private void run(Request request, String group, List<StateQuestion> questions, Consumer<Outcome> done) {
-        var gather = new Gather<StateAnswer>(request, answers -> routing.<Leave>ask(request, group,
+    private void run(Request request, String group, List<ShareStateRequest> questions, Consumer<Outcome> done) {
+        var gather = new Gather<ShareStateResult>(request, answers -> routing.<Permission>ask(request, group,
                 (coordinator, _, _) -> coordinator.shareOffsets().stateRequestsDone(group, questions, answers),
                 leave -> done.accept(new Outcome(leave, questions, answers)),
                 why -> done.accept(Outcome.refused(GroupErrors.code(why), null))));
-        for (StateQuestion each : questions) {
+        for (ShareStateRequest each : questions) {
             loops[request.loop().index()].states().ask(each, request, gather.slot()::put);
         }
         gather.allAsked();
@@ -139,10 +139,10 @@ final class ShareGroupApis {
     /// Handles the five share state APIs, which other brokers send to this broker's share coordinators.
     void state(Request request, Responder responder) {
         var body = Bodies.read(request, request.api()::readRequest);
-        List<StateQuestion> questions = ShareStateMessages.questions(body);
-        var gather = new Gather<StateAnswer>(request,
+        List<ShareStateRequest> questions = ShareStateMessages.questions(body);
+        var gather = new Gather<ShareStateResult>(request,
                 answers -> responder.send(ShareStateMessages.response(body, answers.iterator())::write));
-        for (StateQuestion each : questions) {
+        for (ShareStateRequest each : questions) {
             loops[request.loop().index()].states().askHere(each, request, gather.slot()::put);
         }
         gather.allAsked();

@@ -20,12 +20,12 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
 import moldau.state.group.GroupErrors;
 import moldau.state.group.share.ShareErrands;
-import moldau.state.group.share.ShareOffsets.Leave;
+import moldau.state.group.share.ShareOffsets.Permission;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.ShareStateCopy;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
@@ -55,23 +55,23 @@ final class ShareGroupOffsets {
                 all -> responder.send(new DescribeShareGroupOffsetsResponse(0, List.copyOf(all))::write));
         for (DescribeShareGroupOffsetsRequest.Group asked : body.groups()) {
             var slot = gather.slot();
-            Consumer<Leave> refuse = it -> slot.put(
+            Consumer<Permission> refuse = it -> slot.put(
                     new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.of(), it.error(), it.why()));
             if (!groups.areServed(request)) {
-                refuse.accept(new Leave(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
+                refuse.accept(new Permission(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));
                 continue;
             }
             if (asked.countDue() && asked.topics() != null) {
                 countDue(request, asked, slot::put);
                 continue;
             }
-            routing.<ShareErrands<Leave>>ask(request, asked.groupId(),
+            routing.<ShareErrands<Permission>>ask(request, asked.groupId(),
                     (coordinator, _, _) -> coordinator.shareOffsets().describe(asked.groupId()),
                     it -> {
                         if (it.answer().error() != Errors.NONE) refuse.accept(it.answer());
                         else describe(request, asked, it.questions(), slot::put);
                     },
-                    why -> refuse.accept(new Leave(GroupErrors.code(why), null)));
+                    why -> refuse.accept(new Permission(GroupErrors.code(why), null)));
         }
         gather.allAsked();
     }
@@ -93,19 +93,19 @@ final class ShareGroupOffsets {
     }
 
     private static DescribeShareGroupOffsetsResponse.Partition dueRow(SharePartitionKey key, QueueLags.Answer it) {
-        var row = row(key, StateAnswer.DONE, ShareProgress.UNKNOWN).withErrorCode(it.error());
+        var row = row(key, ShareStateResult.DONE, ShareProgress.UNKNOWN).withErrorCode(it.error());
         return it.count() == null ? row : row.withDueJobs(it.count().due()).withWaitingJobs(it.count().waiting())
                 .withOldestDueMs(it.count().oldestDueMs());
     }
 
     /// @param known one entry for each partition that the group has initialized
     private void describe(
-            Request request, DescribeShareGroupOffsetsRequest.Group asked, List<StateQuestion> known,
+            Request request, DescribeShareGroupOffsetsRequest.Group asked, List<ShareStateRequest> known,
             Consumer<DescribeShareGroupOffsetsResponse.Group> answer) {
         ClusterImage image = image(request);
         var begun = new HashSet<SharePartitionKey>();
         Map<String, List<Integer>> wanted = named(asked);
-        for (StateQuestion each : known) {
+        for (ShareStateRequest each : known) {
             begun.add(each.key());
             TopicImage topic = image.topic(each.key().topicId());
             if (asked.topics() != null || topic == null) continue;
@@ -113,7 +113,7 @@ final class ShareGroupOffsets {
         }
         gather(request, asked.groupId(), wanted, answer, (key, row) -> {
             if (begun.contains(key)) summarize(request, key, asked.includeState(), row);
-            else row.accept(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
+            else row.accept(row(key, ShareStateResult.DONE, ShareProgress.UNKNOWN));
         });
     }
 
@@ -147,7 +147,7 @@ final class ShareGroupOffsets {
     private void summarize(Request request, SharePartitionKey key, boolean withState,
             Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
         ShareLoop loop = loops[request.loop().index()];
-        loop.states().ask(new StateQuestion.Summarize(key, withState), request, summary -> {
+        loop.states().ask(new ShareStateRequest.Summarize(key, withState), request, summary -> {
             if (summary.progress().start() < 0) answer.accept(row(key, summary, ShareProgress.UNKNOWN));
             else loop.ends().ask(key.topicId(), key.partition(),
                     end -> answer.accept(row(key, summary, end).withState(withState ? state(summary) : null)));
@@ -155,11 +155,12 @@ final class ShareGroupOffsets {
     }
 
     /// @return null if the share coordinator has only counted the records, as Apache Kafka's does
-    private static byte[] state(StateAnswer summary) {
-        return summary.roomBytes() == StateAnswer.NO_BITMAPS ? null : ShareStateCopy.write(summary.progress());
+    private static byte[] state(ShareStateResult summary) {
+        return summary.roomBytes() == ShareStateResult.NO_BITMAPS ? null : ShareStateCopy.write(summary.progress());
     }
 
-    private static DescribeShareGroupOffsetsResponse.Partition row(SharePartitionKey key, StateAnswer it, long end) {
+    private static DescribeShareGroupOffsetsResponse.Partition row(
+            SharePartitionKey key, ShareStateResult it, long end) {
         return new DescribeShareGroupOffsetsResponse.Partition(key.partition(), it.progress().start(),
                 it.leaderEpoch(), it.progress().lag(end), it.error(), it.why(), it.redeliveries());
     }
@@ -182,29 +183,30 @@ final class ShareGroupOffsets {
                                 : body.topics().stream().map(topic -> altered(image, topic, it)).toList())::write));
     }
 
-    private static StateAnswer check(ClusterImage image, String name, AlterShareGroupOffsetsRequest.Partition row) {
+    private static ShareStateResult check(
+            ClusterImage image, String name, AlterShareGroupOffsetsRequest.Partition row) {
         TopicImage topic = image.topic(name);
         if (topic == null || topic.partition(row.partitionIndex()) == null) {
-            return StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+            return ShareStateResult.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
         }
         try {
             ShareStateCopy.read(row.state(), row.startOffset(), row.stateEnd());
         } catch (Malformed wrong) {
-            return StateAnswer.refusal(Errors.INVALID_REQUEST, "The state is not valid: " + wrong.getMessage());
+            return ShareStateResult.refusal(Errors.INVALID_REQUEST, "The state is not valid: " + wrong.getMessage());
         }
         return row.startOffset() < ShareProgress.UNKNOWN
-                ? StateAnswer.refusal(Errors.INVALID_REQUEST, "Offset " + row.startOffset() + " is not valid.")
-                : StateAnswer.DONE;
+                ? ShareStateResult.refusal(Errors.INVALID_REQUEST, "Offset " + row.startOffset() + " is not valid.")
+                : ShareStateResult.DONE;
     }
 
     private static AlterShareGroupOffsetsResponse.Topic altered(
             ClusterImage image, AlterShareGroupOffsetsRequest.Topic topic, ShareGroupApis.Outcome outcome) {
         Uuid id = id(image, topic.topicName());
-        StateAnswer ofTopic = outcome.about(key -> key.topicId().equals(id));
+        ShareStateResult ofTopic = outcome.about(key -> key.topicId().equals(id));
         return new AlterShareGroupOffsetsResponse.Topic(topic.topicName(), id, topic.partitions().stream().map(row -> {
-            StateAnswer own = check(image, topic.topicName(), row);
-            StateAnswer it = own.isRefusal() ? own : ofTopic;
+            ShareStateResult own = check(image, topic.topicName(), row);
+            ShareStateResult it = own.isRefusal() ? own : ofTopic;
             return new AlterShareGroupOffsetsResponse.Partition(row.partitionIndex(), it.error(), it.why());
         }).toList());
     }
@@ -225,15 +227,15 @@ final class ShareGroupOffsets {
     private static DeleteShareGroupOffsetsResponse.Topic deleted(ClusterImage image, String name,
             ShareGroupApis.Outcome outcome) {
         Uuid id = id(image, name);
-        StateAnswer it = outcome.questions().stream().anyMatch(question -> question.key().topicId().equals(id))
+        ShareStateResult it = outcome.questions().stream().anyMatch(question -> question.key().topicId().equals(id))
                 ? outcome.about(key -> key.topicId().equals(id))
-                : StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                : ShareStateResult.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                         id.isZero() ? "The topic does not exist." : "The group has no offsets for this topic.");
         return new DeleteShareGroupOffsetsResponse.Topic(name, id, it.error(), it.why());
     }
 
     private void change(
-            Request request, String group, GroupCoordinators.Question<ShareErrands<Leave>> question,
+            Request request, String group, GroupCoordinators.Question<ShareErrands<Permission>> question,
             Consumer<ShareGroupApis.Outcome> done) {
         if (!groups.areServed(request)) {
             done.accept(ShareGroupApis.Outcome.refused(Errors.UNSUPPORTED_VERSION, ShareGroupApis.OFF));

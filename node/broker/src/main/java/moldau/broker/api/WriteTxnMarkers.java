@@ -61,7 +61,7 @@ public final class WriteTxnMarkers implements Handler {
     }
 
     /// Returns the sender through which one event loop's coordinators deliver markers, to this broker or to others.
-    public MarkerSender.Teller teller(Brokers brokers) {
+    public MarkerSender.Transport transport(Brokers brokers) {
         return (broker, markers, requester, answer) -> {
             if (brokers.isSelf(broker)) write(markers, requester, answer);
             else brokers.ask(broker, markers, response -> answer.accept((WriteTxnMarkersResponse) response));

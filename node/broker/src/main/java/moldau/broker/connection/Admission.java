@@ -71,7 +71,7 @@ public final class Admission {
 
         /// Charges one connection to the rate limit. As in Kafka, a rate of 0 counts as 1, so that an operator can
         /// still connect to undo it.
-        void pays(int perSecond, long nowNanos) {
+        void charge(int perSecond, long nowNanos) {
             nextNanos = Math.max(nextNanos, nowNanos) + SECOND / Math.max(1, perSecond);
         }
     }
@@ -124,10 +124,10 @@ public final class Admission {
         long nanos = clock.nowNanos();
         Pace own = pace(listener);
         own.enters(nanos);
-        own.pays(now.of(listener).perSecond(), nanos);
+        own.charge(now.of(listener).perSecond(), nanos);
         all.enters(nanos);
         // Inter-broker connections do not count against the broker-wide creation rate.
-        if (!isSpared(listener)) all.pays(now.perSecond(), nanos);
+        if (!isSpared(listener)) all.charge(now.perSecond(), nanos);
         long aheadNanos = Math.max(own.aheadNanos(nanos), isSpared(listener) ? 0 : all.aheadNanos(nanos));
         if (aheadNanos > 0) own.pausedMs.add(aheadNanos / 1e6, nanos);
         return true;

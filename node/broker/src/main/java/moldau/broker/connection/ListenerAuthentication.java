@@ -55,7 +55,7 @@ public interface ListenerAuthentication {
         void handle(Request request, Responder responder);
 
         /// Whether only a SASL token may come next. Before that, clients may send ApiVersions.
-        boolean awaitsProof();
+        boolean awaitsSaslToken();
 
         /// Whether the next frame is a SASL token without a request header, as clients before Kafka 1.0 send it.
         boolean awaitsBareProof();

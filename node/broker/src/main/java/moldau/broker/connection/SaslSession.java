@@ -68,7 +68,7 @@ final class SaslSession {
     boolean intercepts(Api api) {
         return switch (state) {
             case NOT_REQUIRED, PERMANENT -> false;
-            case UNAUTHENTICATED -> api != Api.API_VERSIONS || login.awaitsProof();
+            case UNAUTHENTICATED -> api != Api.API_VERSIONS || login.awaitsSaslToken();
             case EXPIRING -> api == Api.SASL_HANDSHAKE || api == Api.SASL_AUTHENTICATE;
         };
     }

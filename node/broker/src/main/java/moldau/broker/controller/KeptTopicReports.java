@@ -129,7 +129,7 @@ public final class KeptTopicReports implements Component {
 
     private void gather(ClusterImage image, long epoch, int percent, List<KeptReport> to) {
         List<KeptTopic> kept = KeptTopics.all(image);
-        for (KeptTopic each : logs.inTheWay(kept, percent)) to.add(about(each).withNeedsSpace(true));
+        for (KeptTopic each : logs.topicsToPurge(kept, percent)) to.add(about(each).withNeedsSpace(true));
         settled.retainAll(new HashSet<>(kept));
         for (KeptTopic each : kept) {
             if (!settled.contains(each)) gather(image, each, epoch > each.brokerEpochMax(), to);

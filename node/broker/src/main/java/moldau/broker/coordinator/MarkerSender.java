@@ -42,7 +42,7 @@ public final class MarkerSender {
     private static final int MARKERS_MAX = 1_000;
 
     private final Shard shard;
-    private final Teller teller;
+    private final Transport transport;
     private final MissedMarkers missed;
     private final GuardedJob job;
     private final Requester requester;
@@ -56,7 +56,7 @@ public final class MarkerSender {
     private Loop.Timer again;
 
     /// Sends markers to brokers.
-    public interface Teller {
+    public interface Transport {
         /// @param broker may be this broker
         /// @param answer gets the response on this loop, or null if none arrives
         void tell(int broker, WriteTxnMarkersRequest markers, Requester requester,
@@ -121,7 +121,7 @@ public final class MarkerSender {
             timeout = shard.loop().at(shard.clock().nanosIn(ANSWER_MS_MAX), job.task(() -> answered(now, null)));
             // The response may arrive during a coordinator's own append. Handling it calls the coordinator, so it is
             // deferred.
-            teller.tell(broker, new WriteTxnMarkersRequest(markers), requester,
+            transport.tell(broker, new WriteTxnMarkersRequest(markers), requester,
                     answer -> shard.loop().atTurnEnd(job.task(() -> answered(now, answer))));
         }
 
@@ -152,10 +152,10 @@ public final class MarkerSender {
         }
     }
 
-    MarkerSender(Shard shard, Teller teller, MissedMarkers missed) {
+    MarkerSender(Shard shard, Transport transport, MissedMarkers missed) {
         this.missed = missed;
         this.shard = shard;
-        this.teller = teller;
+        this.transport = transport;
         this.job = new GuardedJob(shard, "sending of transaction markers", this::forget, this::sendPending);
         this.requester = Requester.on(shard.loop(), job);
     }

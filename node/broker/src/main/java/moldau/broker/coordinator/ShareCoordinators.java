@@ -19,8 +19,8 @@ import moldau.state.group.GroupErrors;
 import moldau.state.share.QueueMemory;
 import moldau.state.share.ShareCoordinator;
 import moldau.state.share.ShareStateRecord;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
 
@@ -95,17 +95,17 @@ public final class ShareCoordinators implements Component {
     }
 
     /// Asks the coordinator of a partition; the answer comes on this shard's loop.
-    public void ask(int partition, StateQuestion question, Consumer<StateAnswer> answer) {
-        coordinators.ask(partition, new Reply<StateAnswer>() {
+    public void ask(int partition, ShareStateRequest question, Consumer<ShareStateResult> answer) {
+        coordinators.ask(partition, new Reply<ShareStateResult>() {
             @Override
-            public void answer(StateAnswer it) {
+            public void answer(ShareStateResult it) {
                 measure();
                 answer.accept(memory.isUsedUp() ? it.withRoomBytes(Math.min(it.roomBytes(), SCARCE_ROOM_BYTES)) : it);
             }
 
             @Override
             public void refused(Refusal why) {
-                answer.accept(StateAnswer.refusal(GroupErrors.code(why), null));
+                answer.accept(ShareStateResult.refusal(GroupErrors.code(why), null));
             }
         }, machine -> _ -> machine.ask(question, shard.clock().nowMs()));
     }

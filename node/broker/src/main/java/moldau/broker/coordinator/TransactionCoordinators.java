@@ -44,13 +44,13 @@ public final class TransactionCoordinators implements Component {
         Decision<TransactionRecord, A> ask(TransactionCoordinator coordinator, long freshId);
     }
 
-    /// @param teller sends markers to the leaders of partitions
+    /// @param transport sends markers to the leaders of partitions
     public TransactionCoordinators(
-            Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Teller teller,
+            Shard shard, TransactionLimits limits, ProducerIds producerIds, MarkerSender.Transport transport,
             MissedMarkers missed, BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         this.producerIds = producerIds;
-        this.markers = new MarkerSender(shard, teller, missed);
+        this.markers = new MarkerSender(shard, transport, missed);
         this.coordinators = new Coordinators<>(shard, CoordinatorTopics.TRANSACTIONS, new Format(shard),
                 () -> new TransactionCoordinator(limits), COMMIT_TIMEOUT_MS, cannotLoad);
         this.pauses = new CommitPauses(shard, coordinators);

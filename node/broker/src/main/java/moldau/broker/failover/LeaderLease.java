@@ -92,7 +92,7 @@ public final class LeaderLease {
 
     /// Whether `broker` could have taken over a leadership. One that refuses connections cannot, so no lease is needed
     /// against it.
-    public boolean maySucceedUs(int broker) {
+    public boolean mayHaveTakenOver(int broker) {
         return !deadPeers.contains(broker);
     }
 }

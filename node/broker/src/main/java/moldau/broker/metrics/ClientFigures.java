@@ -24,11 +24,11 @@ public final class ClientFigures {
     private static final Metric CLIENTS = Metric.attribute(
             "kafka.server", "client-metrics", "instance-count", "Clients that push telemetry (KIP-714)");
 
-    private record Told(long untilNanos, List<Figure> figures) {}
+    private record Pushed(long untilNanos, List<Figure> figures) {}
 
     private record Figure(Metric metric, double value, String[] tags) {}
 
-    private final Map<Uuid, Told> clients = new LinkedHashMap<>();
+    private final Map<Uuid, Pushed> clients = new LinkedHashMap<>();
     private final int valuesMax;
 
     /// @param valuesMax of all clients together; beyond it, those that have been silent longest are forgotten
@@ -61,7 +61,7 @@ public final class ClientFigures {
             while (clients.size() >= CLIENTS_MAX || values > valuesMax && !clients.isEmpty()) {
                 values -= clients.remove(clients.keySet().iterator().next()).figures.size();
             }
-            clients.put(instance, new Told(nowNanos + everyMs * 1_000_000L * SILENT_TIMES, figures));
+            clients.put(instance, new Pushed(nowNanos + everyMs * 1_000_000L * SILENT_TIMES, figures));
         }
     }
 
@@ -78,13 +78,13 @@ public final class ClientFigures {
     }
 
     public void tell(Readings to, long nowNanos) {
-        List<Told> all;
+        List<Pushed> all;
         synchronized (clients) {
             clients.values().removeIf(each -> each.untilNanos - nowNanos < 0);
             all = List.copyOf(clients.values());
         }
         to.value(CLIENTS, all.size());
-        for (Told client : all) {
+        for (Pushed client : all) {
             for (Figure each : client.figures) to.value(each.metric, each.value, each.tags);
         }
     }

@@ -79,10 +79,10 @@ final class AbandonedTopics {
         }
         if (release == null) release = new TopicRelease(target, new GroupCopier(target, shard.clock()), shard.clock());
         isBusy = true;
-        Steps.finish(Steps.each(byMirror.keySet(), 1, name -> {
+        LoopFutures.finish(LoopFutures.each(byMirror.keySet(), 1, name -> {
             var notes = new MirrorNotes();
             var finished = release.finish(MirrorDefinition.standIn(name), byMirror.get(name), notes);
-            return Steps.noting(finished, notes::problem).thenRun(() -> notes.of(name).forEach(this::log));
+            return LoopFutures.noting(finished, notes::problem).thenRun(() -> notes.of(name).forEach(this::log));
         }).whenComplete((_, _) -> isBusy = false), shard.loop(), guard);
     }
 

@@ -43,9 +43,9 @@ final class AccessCopier {
 
     CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         boolean withAcls = mirror.copies().contains("acls");
-        return CompletableFuture.allOf(withAcls ? acls(mirror, source, notes) : Steps.done(),
-                withAcls ? users(mirror, source, notes) : Steps.done(),
-                mirror.copies().contains("quotas") ? quotas(mirror, source, notes) : Steps.done());
+        return CompletableFuture.allOf(withAcls ? acls(mirror, source, notes) : LoopFutures.done(),
+                withAcls ? users(mirror, source, notes) : LoopFutures.done(),
+                mirror.copies().contains("quotas") ? quotas(mirror, source, notes) : LoopFutures.done());
     }
 
     private CompletableFuture<Void> acls(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
@@ -55,8 +55,8 @@ final class AccessCopier {
             List<String> coming = new TopicChoice(mirror, target).coming(source.topicNames());
             AclChanges changes = AclChanges.of(
                     mirror, answer, new AclChanges.Here(target, coming, authorizer, present), seenAcls, notes);
-            return Steps.inChunks(changes.created(), AT_ONCE, chunk -> create(chunk, notes))
-                    .thenCompose(_ -> Steps.inChunks(changes.deleted(), AT_ONCE, this::delete))
+            return LoopFutures.inChunks(changes.created(), AT_ONCE, chunk -> create(chunk, notes))
+                    .thenCompose(_ -> LoopFutures.inChunks(changes.deleted(), AT_ONCE, this::delete))
                     .thenRun(() -> seenAcls = changes.seen());
         });
     }
@@ -99,7 +99,7 @@ final class AccessCopier {
         var answered = source.askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
         return answered.thenCompose(answer -> {
             QuotaChanges changes = QuotaChanges.of(mirror, answer, target, this::present, seenQuotas, notes);
-            return Steps.each(changes.values().keySet(), 1, each -> set(each, changes.values().get(each), notes))
+            return LoopFutures.each(changes.values().keySet(), 1, each -> set(each, changes.values().get(each), notes))
                     .thenRun(() -> seenQuotas = changes.seen());
         });
     }
@@ -127,7 +127,8 @@ final class AccessCopier {
     private CompletableFuture<Void> users(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
         var request = new DescribeUserScramCredentialsRequest(List.of());
-        return Steps.noting(source.askAny(request, DescribeUserScramCredentialsResponse.class).thenAccept(answer -> {
+        var response = source.askAny(request, DescribeUserScramCredentialsResponse.class);
+        return LoopFutures.noting(response.thenAccept(answer -> {
             MirrorFailure.check(answer.errorCode(), "the source refuses to list them");
             var theirs = new TreeSet<String>();
             for (var each : answer.results()) theirs.add(each.user());

@@ -85,17 +85,17 @@ public final class AccessScope {
     /// Whether creating or deleting `acl` could change what an application of this cluster may do.
     boolean isInUse(Acl acl) {
         if (isOnTopics(acl)) return covers(acl, writable);
-        return localPrincipals.contains(acl.principal()) || isShared() && mayMeanAnybody(acl);
+        return localPrincipals.contains(acl.principal()) || isShared() && mayMatchAnyPrincipal(acl);
     }
 
     /// Whether `acl` bears on the applications of the mirror's topics.
     boolean isNeeded(Acl acl) {
         if (isOnTopics(acl)) return covers(acl, mirrored);
-        return mirroredPrincipals.contains(acl.principal()) || mayMeanAnybody(acl);
+        return mirroredPrincipals.contains(acl.principal()) || mayMatchAnyPrincipal(acl);
     }
 
     /// Only tokens say who is in a group, so a deny ACL for one may bear on any application.
-    private static boolean mayMeanAnybody(Acl acl) {
+    private static boolean mayMatchAnyPrincipal(Acl acl) {
         return acl.principal().equals(EVERYBODY) || acl.deniesGroup();
     }
 

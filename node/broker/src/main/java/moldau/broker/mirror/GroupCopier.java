@@ -64,7 +64,7 @@ final class GroupCopier {
             topicIds = ids;
             forgetsMs = clock.nowMs() + REMEMBERED_MS;
         }
-        CompletableFuture<Void> tidied = forgets && !sent.isEmpty() ? forgetExpiredGroups() : Steps.done();
+        CompletableFuture<Void> tidied = forgets && !sent.isEmpty() ? forgetExpiredGroups() : LoopFutures.done();
         return tidied.thenCompose(_ -> read(mirror, source, false, notes)).thenCompose(groups ->
                 copySettings(mirror, source, groups.keySet(), notes).thenCompose(_ -> commit(mirror, groups, notes)));
     }
@@ -72,13 +72,13 @@ final class GroupCopier {
     /// @param readers the groups that have offsets in the mirror's topics
     private CompletableFuture<Void> copySettings(
             MirrorDefinition mirror, SourceCluster source, Set<String> readers, MirrorNotes notes) {
-        if (!mirror.copies().contains("groups")) return Steps.done();
-        return Steps.noting(settings.copy(mirror, source, readers, notes), notes::problem);
+        if (!mirror.copies().contains("groups")) return LoopFutures.done();
+        return LoopFutures.noting(settings.copy(mirror, source, readers, notes), notes::problem);
     }
 
     private CompletableFuture<Void> commit(
             MirrorDefinition mirror, Map<String, Map<TopicPartition, Committed>> groups, MirrorNotes notes) {
-        if (groups.isEmpty()) return Steps.done();
+        if (groups.isEmpty()) return LoopFutures.done();
         groups.forEach((group, offsets) -> {
             if (offsets.values().stream().noneMatch(each -> each.isShare() && each.state() == null)) return;
             notes.notCopied(ShareStarts.withoutState(group));
@@ -93,16 +93,17 @@ final class GroupCopier {
     /// If a broker here does not list its groups, all are remembered until the next time.
     private CompletableFuture<Void> forgetExpiredGroups() {
         var present = new HashSet<String>();
-        return Steps.noting(Steps.each(target.brokers(), AT_ONCE, broker -> GroupOffsetReader.list(target, broker)
+        return LoopFutures.noting(LoopFutures.each(target.brokers(), AT_ONCE, broker -> GroupOffsetReader
+                .list(target, broker)
                 .thenAccept(groups -> groups.forEach(each -> present.add(each.groupId()))))
                 .thenRun(() -> sent.keySet().retainAll(present)), _ -> {});
     }
 
     /// A source lists only the groups that the user may describe, without an error, unless it may describe the cluster.
     CompletableFuture<Void> checkRights(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
-        if (!mirror.copies().contains("groups")) return Steps.done();
+        if (!mirror.copies().contains("groups")) return LoopFutures.done();
         String groups = "the groups that the source does not list, if there are any: ";
-        return Steps.noting(source.mayDescribeCluster().thenAccept(may -> {
+        return LoopFutures.noting(source.mayDescribeCluster().thenAccept(may -> {
             if (!may) notes.leftOut(groups + "the mirror's user lacks the permission Describe on the cluster");
         }), why -> notes.leftOut(groups + why));
     }
@@ -133,10 +134,10 @@ final class GroupCopier {
 
     CompletableFuture<Void> write(
             MirrorDefinition mirror, Map<String, Map<TopicPartition, Committed>> groups, MirrorNotes notes) {
-        return Steps.inChunks(groups.keySet(), AT_ONCE, chunk -> target.ask(target.self(),
+        return LoopFutures.inChunks(groups.keySet(), AT_ONCE, chunk -> target.ask(target.self(),
                 FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(chunk), FindCoordinatorResponse.class)
-                .thenCompose(found -> Steps.each(found.coordinators(), AT_ONCE, each -> Steps.noting(
-                        Steps.done().thenCompose(_ -> write(mirror, each, groups.get(each.key()), notes)),
+                .thenCompose(found -> LoopFutures.each(found.coordinators(), AT_ONCE, each -> LoopFutures.noting(
+                        LoopFutures.done().thenCompose(_ -> write(mirror, each, groups.get(each.key()), notes)),
                         notes::problem))));
     }
 

@@ -57,12 +57,12 @@ final class GroupOffsetReader {
     static CompletableFuture<Map<String, Map<TopicPartition, Committed>>> all(
             BrokerCalls cluster, Predicate<String> isWanted, boolean isStable, MirrorNotes notes) {
         var found = new TreeMap<String, Map<TopicPartition, Committed>>();
-        return Steps.each(cluster.brokers(), Integer.MAX_VALUE, broker -> Steps.noting(
-                list(cluster, broker).thenCompose(groups -> Steps.each(groups, AT_ONCE, group -> {
+        return LoopFutures.each(cluster.brokers(), Integer.MAX_VALUE, broker -> LoopFutures.noting(
+                list(cluster, broker).thenCompose(groups -> LoopFutures.each(groups, AT_ONCE, group -> {
                     var read = group.groupType().equalsIgnoreCase("share")
                             ? ShareStarts.read(cluster, broker, group.groupId(), isWanted)
                             : of(cluster, broker, group.groupId(), isWanted, isStable);
-                    return Steps.noting(read.thenAccept(offsets -> {
+                    return LoopFutures.noting(read.thenAccept(offsets -> {
                         if (!offsets.isEmpty()) found.put(group.groupId(), offsets);
                     }), notes::problem);
                 })), notes::problem)).thenApply(_ -> found);

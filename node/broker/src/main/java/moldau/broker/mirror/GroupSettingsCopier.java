@@ -31,7 +31,7 @@ final class GroupSettingsCopier {
         return MirrorFailure.ifSupported(listed, ListConfigResourcesResponse.DEFAULT).thenCompose(answer -> {
             var groups = new TreeSet<>(rules.groups(answer));
             groups.addAll(seen.keySet());
-            return Steps.inChunks(groups, AT_ONCE, chunk -> source
+            return LoopFutures.inChunks(groups, AT_ONCE, chunk -> source
                     .askAny(GroupSettingChanges.describe(chunk), DescribeConfigsResponse.class)
                     .thenAccept(described -> described.results()
                             .forEach(each -> theirs.compute(each.resourceName(), (_, _) -> rules.theirs(each)))));
@@ -46,12 +46,12 @@ final class GroupSettingsCopier {
             if (differences.isEmpty()) remember(group, settings);
             else changes.put(group, differences);
         });
-        if (changes.isEmpty()) return Steps.done();
+        if (changes.isEmpty()) return LoopFutures.done();
         var unread = new MirrorNotes();
         return GroupOffsetReader.all(target, it -> target.mirrorOf(it) == null, false, unread).thenCompose(inUse -> {
             if (unread.holdsUp()) throw new MirrorFailure(unread.of(rules.mirror().name()).getFirst().text());
             changes.keySet().removeIf(group -> !rules.mayChange(group, inUse.containsKey(group)));
-            return Steps.each(changes.keySet(), AT_ONCE, group -> Steps.noting(
+            return LoopFutures.each(changes.keySet(), AT_ONCE, group -> LoopFutures.noting(
                     target.alter(resource(group), changes.get(group)).thenRun(() -> remember(group, theirs.get(group))),
                     why -> rules.lacks(group, why)));
         });

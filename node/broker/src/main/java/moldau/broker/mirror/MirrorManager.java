@@ -81,7 +81,7 @@ final class MirrorManager {
         }
         last = mirror;
         isBusy = true;
-        Steps.finish(Steps.done().thenCompose(_ -> round(mirror)).thenRun(() -> {
+        LoopFutures.finish(LoopFutures.done().thenCompose(_ -> round(mirror)).thenRun(() -> {
             boolean hurries = mirror.phase() == MirrorPhase.PROMOTING || mirror.phase() == MirrorPhase.CLOSING;
             dueMs = shard.clock().nowMs() + (hurries ? PROMOTION_ROUND_MS : ROUND_MS);
             isBusy = false;
@@ -107,21 +107,22 @@ final class MirrorManager {
             return step(PROMOTION, said -> release.advance(mirror, said));
         }
         if (source == null && mirror.phase().copies()) source = connector.apply(mirror);
-        if (source == null) return Steps.done();
+        if (source == null) return LoopFutures.done();
         boolean isPromoting = mirror.phase() == MirrorPhase.PROMOTING;
         boolean withSettings = shard.clock().nowMs() >= settingsDueMs;
         if (withSettings) settingsDueMs = shard.clock().nowMs() + SETTINGS_MS;
         CompletableFuture<Void> round = step(SOURCE, _ -> source.refresh(null));
         for (CopyStep each : CopyStep.needed()) round = round.thenCompose(_ -> copy(each, mirror, withSettings));
-        return round.thenCompose(_ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : Steps.done());
+        return round.thenCompose(
+                _ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : LoopFutures.done());
     }
 
     private CompletableFuture<Void> copy(CopyStep what, MirrorDefinition mirror, boolean withSettings) {
         boolean withTopicSettings = withSettings || mirror.phase() == MirrorPhase.PROMOTING;
         return switch (what) {
-            case TOPICS -> isUnfinished(SOURCE) ? Steps.done()
+            case TOPICS -> isUnfinished(SOURCE) ? LoopFutures.done()
                     : step(TOPICS, said -> topics.copy(mirror, source, withTopicSettings, said));
-            case ACCESS -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : Steps.done();
+            case ACCESS -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : LoopFutures.done();
             case GROUPS -> step(GROUPS, said -> groups.copy(mirror, source, said));
         };
     }
@@ -129,7 +130,7 @@ final class MirrorManager {
     private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
         return CompletableFuture.allOf(access.copy(mirror, source, said), groups.checkRights(mirror, source, said),
                 topics.findHidden(mirror, source, said),
-                mirror.registry() == null ? Steps.done() : importSchemas(mirror));
+                mirror.registry() == null ? LoopFutures.done() : importSchemas(mirror));
     }
 
     private CompletableFuture<Void> importSchemas(MirrorDefinition mirror) {
@@ -152,9 +153,9 @@ final class MirrorManager {
     }
 
     private CompletableFuture<Void> step(String name, Function<MirrorNotes, CompletableFuture<Void>> work) {
-        if (isClosed) return Steps.done();
+        if (isClosed) return LoopFutures.done();
         var said = new MirrorNotes();
-        return Steps.noting(work.apply(said), said::problem).thenRun(() -> {
+        return LoopFutures.noting(work.apply(said), said::problem).thenRun(() -> {
             // The earlier notes on what was not copied are kept. They matter most when the source is down, and cannot
             // be recomputed then.
             if (isUnfinished(SOURCE) && said.holdsUp() && notes.containsKey(name)) said.addMissing(notes.get(name));

@@ -52,7 +52,7 @@ final class Promotion {
         for (SourceCluster.Topic topic : topics) {
             for (int each : topic.leaders().keySet()) partitions.add(new TopicPartition(topic.name(), each));
         }
-        return Steps.noting(source.refreshEverywhere(), notes::problem)
+        return LoopFutures.noting(source.refreshEverywhere(), notes::problem)
                 .thenCompose(_ -> source.offsets(partitions, SourceCluster.LATEST, notes::waiting))
                 .thenCompose(ends -> groups.read(mirror, source, true, notes)
                         .thenApply(offsets -> new Observation(ends, offsets, coordinators(source, notes))))
@@ -96,10 +96,10 @@ final class Promotion {
             stillSinceMs = clock.nowMs();
             finalVersion = -1;
         }
-        if (notes.holdsUp()) return Steps.done();
+        if (notes.holdsUp()) return LoopFutures.done();
         if (clock.nowMs() - stillSinceMs < mirror.stillMs()) {
             notes.waiting("the source must stand still for " + mirror.stillMs() + " ms");
-            return Steps.done();
+            return LoopFutures.done();
         }
         if (finalVersion != mirror.version()) {
             areGroupsFinal = false;

@@ -157,7 +157,7 @@ final class SourceCluster implements BrokerCalls {
 
     /// Asks every broker about all topics, so that no newer leader is overlooked.
     CompletableFuture<Void> refreshEverywhere() {
-        return Steps.each(List.copyOf(brokers.values()), Integer.MAX_VALUE, at -> refresh(at, null));
+        return LoopFutures.each(List.copyOf(brokers.values()), Integer.MAX_VALUE, at -> refresh(at, null));
     }
 
     private Endpoint next() {
@@ -258,11 +258,11 @@ final class SourceCluster implements BrokerCalls {
                     .add(new ListOffsetsRequest.Partition(each.partition(), leader.epoch(), which));
         }
         var found = new HashMap<TopicPartition, Long>();
-        return Steps.each(byLeader.keySet(), Integer.MAX_VALUE, broker -> {
+        return LoopFutures.each(byLeader.keySet(), Integer.MAX_VALUE, broker -> {
             var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTimeoutMs(ANSWER_MS)
                     .withTopics(byLeader.get(broker).entrySet().stream()
                             .map(each -> new ListOffsetsRequest.Topic(each.getKey(), each.getValue())).toList());
-            return Steps.noting(ask(broker, request, ListOffsetsResponse.class)
+            return LoopFutures.noting(ask(broker, request, ListOffsetsResponse.class)
                     .thenAccept(answer -> collect(answer, found, problems)), problems);
         }).thenApply(_ -> found);
     }

@@ -103,7 +103,8 @@ final class SourceFetcher {
             isRefreshUrgent = false;
             var topics = new TreeSet<String>();
             for (MirroredPartition each : partitions) topics.add(each.topic());
-            Steps.finish(Steps.noting(source.refresh(topics).thenRun(this::refreshed), why -> unreachable = why),
+            LoopFutures.finish(
+                    LoopFutures.noting(source.refresh(topics).thenRun(this::refreshed), why -> unreachable = why),
                     shard.loop(), guard);
         }
         send();
@@ -300,7 +301,7 @@ final class SourceFetcher {
         TopicPartition name = of.partition.name();
         String id = source.topic(of.topic()).id();
         var problems = new ArrayList<String>();
-        Steps.finish(source.offsets(List.of(name), SourceCluster.EARLIEST, problems::add).thenAcceptBoth(
+        LoopFutures.finish(source.offsets(List.of(name), SourceCluster.EARLIEST, problems::add).thenAcceptBoth(
                 source.offsets(List.of(name), SourceCluster.LATEST, problems::add), (starts, ends) -> {
                     if (isClosed || of.fetch != question || !of.isCurrent()) return;
                     of.fetch = null;
@@ -322,7 +323,7 @@ final class SourceFetcher {
             wanted = Math.max(wanted, (long) each.epoch() + EPOCH_ROOM);
         }
         var raised = target.alter(ConfigResource.topic(of.topic()), Map.of(TopicMirror.EPOCH_MIN, "" + wanted));
-        Steps.finish(Steps.noting(raised, why -> {
+        LoopFutures.finish(LoopFutures.noting(raised, why -> {
             if (of.isCurrent()) of.waits(why);
         }).thenRun(() -> raising.remove(of.topic())), shard.loop(), guard);
     }

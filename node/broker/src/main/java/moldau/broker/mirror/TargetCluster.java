@@ -151,7 +151,7 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
     /// Asks the leaders how far the partitions of a mirror are. Those of a broker that does not answer are left out.
     CompletableFuture<Map<TopicPartition, MirrorProgress>> progress(String mirror, Consumer<String> problems) {
         var found = new HashMap<TopicPartition, MirrorProgress>();
-        return Steps.each(brokers(), Integer.MAX_VALUE, broker -> Steps.noting(
+        return LoopFutures.each(brokers(), Integer.MAX_VALUE, broker -> LoopFutures.noting(
                 ask(broker, MirrorReport.request(broker), DescribeConfigsResponse.class).thenAccept(answer -> {
                     for (DescribeConfigsResponse.Resource result : answer.results()) {
                         MirrorFailure.check(result.errorCode(), "the status of broker " + broker);

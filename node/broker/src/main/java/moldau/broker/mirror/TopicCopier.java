@@ -62,8 +62,9 @@ final class TopicCopier {
                 grown.add(each);
             }
         }
-        return Steps.each(grown, AT_ONCE, each -> Steps.noting(grow(each), notes::problem))
-                .thenCompose(_ -> Steps.inChunks(described, AT_ONCE, chunk -> describe(mirror, source, chunk, notes)))
+        return LoopFutures.each(grown, AT_ONCE, each -> LoopFutures.noting(grow(each), notes::problem))
+                .thenCompose(
+                        _ -> LoopFutures.inChunks(described, AT_ONCE, chunk -> describe(mirror, source, chunk, notes)))
                 .thenRun(() -> noteSettings(source, notes));
     }
 
@@ -76,11 +77,11 @@ final class TopicCopier {
     CompletableFuture<Void> findHidden(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         var hidden = new HiddenTopics(mirror, new TopicChoice(mirror, target), notes);
         var all = DescribeLogDirsRequest.DEFAULT.withTopics(null);
-        return Steps.each(source.brokers(), AT_ONCE, broker -> Steps.noting(
+        return LoopFutures.each(source.brokers(), AT_ONCE, broker -> LoopFutures.noting(
                 source.ask(broker, all, DescribeLogDirsResponse.class).thenAccept(it -> hidden.add(it.results())),
                 _ -> hidden.unanswered())).thenCompose(_ -> {
                     List<String> suspects = hidden.suspects(source.topicNames());
-                    return suspects.isEmpty() ? Steps.done()
+                    return suspects.isEmpty() ? LoopFutures.done()
                             : source.askAny(SourceCluster.about(suspects), MetadataResponse.class)
                                     .thenAccept(hidden::note);
                 });
@@ -92,11 +93,11 @@ final class TopicCopier {
                 .map(each -> new DescribeConfigsRequest.Resource(ConfigResource.TOPIC, each.name(), null)).toList());
         var byName = new TreeMap<String, SourceCluster.Topic>();
         for (SourceCluster.Topic each : topics) byName.put(each.name(), each);
-        return source.askAny(request, DescribeConfigsResponse.class).thenCompose(
-                answer -> Steps.each(answer.results(), AT_ONCE, result -> Steps.noting(Steps.done().thenCompose(_ -> {
+        return source.askAny(request, DescribeConfigsResponse.class).thenCompose(answer -> LoopFutures.each(
+                answer.results(), AT_ONCE, result -> LoopFutures.noting(LoopFutures.done().thenCompose(_ -> {
                     MirrorFailure.check(result.errorCode(), "the source's settings of " + result.resourceName());
                     SourceCluster.Topic topic = byName.get(result.resourceName());
-                    return topic == null ? Steps.done() : follow(mirror, source, topic, result.configs());
+                    return topic == null ? LoopFutures.done() : follow(mirror, source, topic, result.configs());
                 }), notes::problem)));
     }
 
@@ -108,7 +109,7 @@ final class TopicCopier {
         if (target.image().topic(topic.name()) == null) return create(mirror, source, topic, changes);
         TopicMirror here = target.mirrorOf(topic.name());
         if (here == null) return failBack(mirror, topic, theirs.all());
-        return changes.isEmpty() || here.isClosing() ? Steps.done()
+        return changes.isEmpty() || here.isClosing() ? LoopFutures.done()
                 : target.alter(ConfigResource.topic(topic.name()), changes);
     }
 

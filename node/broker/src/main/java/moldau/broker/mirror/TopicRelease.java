@@ -55,24 +55,25 @@ final class TopicRelease {
         assert mirror.phase().isOver() : mirror.phase();
         List<TopicImage> topics = target.topicsOf(mirror.name());
         if (topics.isEmpty()) {
-            return mirror.phase() == MirrorPhase.CLOSING ? target.advance(mirror, MirrorPhase.PROMOTED) : Steps.done();
+            return mirror.phase() == MirrorPhase.CLOSING
+                    ? target.advance(mirror, MirrorPhase.PROMOTED) : LoopFutures.done();
         }
         Map<Boolean, List<TopicImage>> byClosing = topics.stream()
                 .collect(Collectors.partitioningBy(each -> target.mirrorOf(each.name()).isClosing()));
         // A topic that the controller refuses to change must not hold up the others.
-        return Steps.each(byClosing.get(false), AT_ONCE, each -> Steps.noting(close(each), notes::problem))
+        return LoopFutures.each(byClosing.get(false), AT_ONCE, each -> LoopFutures.noting(close(each), notes::problem))
                 .thenCompose(_ -> finish(mirror, byClosing.get(true), notes));
     }
 
     /// Takes the steps 3 and 4 for those of the closing `topics` whose leaders are done.
     CompletableFuture<Void> finish(MirrorDefinition mirror, List<TopicImage> topics, MirrorNotes notes) {
-        if (topics.isEmpty()) return Steps.done();
+        if (topics.isEmpty()) return LoopFutures.done();
         return target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
             var closed = new TreeSet<String>();
             for (TopicImage each : topics) if (isClosed(each, progress, notes)) closed.add(each.name());
-            if (closed.isEmpty()) return Steps.done();
-            return fitOffsets(mirror, closed, progress, notes).thenCompose(isDone -> !isDone ? Steps.done()
-                    : Steps.each(closed, AT_ONCE, each -> Steps.noting(release(each), notes::problem)));
+            if (closed.isEmpty()) return LoopFutures.done();
+            return fitOffsets(mirror, closed, progress, notes).thenCompose(isDone -> !isDone ? LoopFutures.done()
+                    : LoopFutures.each(closed, AT_ONCE, each -> LoopFutures.noting(release(each), notes::problem)));
         });
     }
 
@@ -105,7 +106,7 @@ final class TopicRelease {
     private CompletableFuture<Boolean> fitOffsets(MirrorDefinition mirror, Set<String> topics,
             Map<TopicPartition, MirrorProgress> progress, MirrorNotes notes) {
         var said = new MirrorNotes();
-        return Steps.noting(GroupOffsetReader.all(target, topics::contains, false, said).thenCompose(all -> {
+        return LoopFutures.noting(GroupOffsetReader.all(target, topics::contains, false, said).thenCompose(all -> {
             var outside = new TreeMap<String, Map<TopicPartition, Committed>>();
             all.forEach((group, offsets) -> offsets.forEach((partition, committed) -> {
                 MirrorProgress log = progress.get(partition);

@@ -7,7 +7,7 @@ import moldau.wire.message.Response;
 /// An authorizer plug-in, which keeps its own ACLs. If it fails, access is denied. On any loop.
 public interface PluginAuthorizer {
     /// Does not block, but the methods of the judge do: call them from [#offLoop].
-    Judge judge(Request request);
+    RequestAuthorizer judge(Request request);
 
     /// Runs questions to a judge on one of the authorizer's threads.
     ///

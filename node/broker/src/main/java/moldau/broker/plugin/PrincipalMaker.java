@@ -13,11 +13,11 @@ public interface PrincipalMaker {
     /// @param mechanism null without SASL
     /// @param user the user whom SASL has authenticated; null without SASL
     /// @param negotiated the properties from a [LoginHandler]
-    record Arrival(SecurityProtocol protocol, String host, SSLSession tls, String mechanism, Principal user,
+    record Context(SecurityProtocol protocol, String host, SSLSession tls, String mechanism, Principal user,
             Map<String, Object> negotiated) {}
 
     /// @return null if no principal can be built, in which case the client is rejected
-    Principal make(Arrival arrival);
+    Principal make(Context arrival);
 
     /// Deserializes the principal of a request that another node has forwarded.
     ///

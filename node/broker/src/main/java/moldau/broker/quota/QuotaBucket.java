@@ -47,7 +47,7 @@ public final class QuotaBucket {
     }
 
     /// As [#take], but caps the debt at one burst. This is for request time, whose throttling is capped too.
-    synchronized void takeForgivingly(double amount, long nowNanos) {
+    synchronized void takeWithCappedDebt(double amount, long nowNanos) {
         take(amount, nowNanos);
         allowance.forgive(0);
     }

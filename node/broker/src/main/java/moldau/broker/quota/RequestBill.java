@@ -75,7 +75,7 @@ final class RequestBill implements Bill {
     @Override
     public void worked(long nanos) {
         lookUp();
-        if (time != null) time.takeForgivingly(nanos / NANOS_PER_PERCENT_SECOND, quotas.clock().nowNanos());
+        if (time != null) time.takeWithCappedDebt(nanos / NANOS_PER_PERCENT_SECOND, quotas.clock().nowNanos());
         else if (isExempt()) quotas.exempted(nanos / NANOS_PER_PERCENT_SECOND);
     }
 

@@ -37,7 +37,7 @@ public final class FailoverOversight implements Oversight, Component {
         this.handovers = new LeaderHandovers(shard, pins);
         this.waiting = new WaitingWrites(shard, slowNodes, proposals, lease);
         this.leavers = new EarlyLeavers(shard, slow.limits().lagMsMax());
-        this.job = new GuardedJob(shard, "pinned leaders", handovers::callOffAll, this::scheduleCheck);
+        this.job = new GuardedJob(shard, "pinned leaders", handovers::cancelAll, this::scheduleCheck);
         failover.pins().onWanted(() -> shard.loop().insist(job.task(this::scheduleCheck)));
     }
 
@@ -50,7 +50,7 @@ public final class FailoverOversight implements Oversight, Component {
     public void writes(Partition partition, WriteKind kind) {
         if (kind == WriteKind.IDEMPOTENT) return;
         pins.pin(partition, kind);
-        if (kind == WriteKind.UNACKNOWLEDGED) handovers.callOff(partition);
+        if (kind == WriteKind.UNACKNOWLEDGED) handovers.cancel(partition);
         scheduleCheck();
     }
 

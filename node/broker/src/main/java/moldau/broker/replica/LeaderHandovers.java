@@ -48,12 +48,12 @@ final class LeaderHandovers {
                 && (it.stage == Stage.DRAINING || it.stage == Stage.RELEASED);
     }
 
-    void callOff(Partition partition) {
+    void cancel(Partition partition) {
         if (rejectsWrites(partition)) enter(partition, Stage.OVER);
     }
 
-    void callOffAll() {
-        List.copyOf(attempts.keySet()).forEach(this::callOff);
+    void cancelAll() {
+        List.copyOf(attempts.keySet()).forEach(this::cancel);
     }
 
     /// @param wanted the partitions that the controller wants handed over, including those of other event loops

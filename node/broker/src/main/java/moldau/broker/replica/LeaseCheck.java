@@ -71,7 +71,7 @@ final class LeaseCheck {
     }
 
     private boolean hasSuccessor(Leading leading) {
-        return leading.hasInSyncFollower(lease::maySucceedUs);
+        return leading.hasInSyncFollower(lease::mayHaveTakenOver);
     }
 
     void whenSafe(Partition partition, long endOffset, Waiter waiter) {

@@ -10,7 +10,7 @@ import moldau.broker.config.ReplicationSettings;
 import moldau.broker.failover.FailoverParts;
 import moldau.broker.failover.Failovers;
 import moldau.broker.failover.LeaderLease;
-import moldau.replication.isr.CopySurvey;
+import moldau.replication.isr.ReplicationDelays;
 import moldau.replication.isr.SlowBrokers;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
@@ -44,7 +44,7 @@ public final class SlowNodes {
         loops.add(loop);
     }
 
-    void weigh(CopySurvey survey, ClusterImage image) {
+    void weigh(ReplicationDelays survey, ClusterImage image) {
         for (SlowBrokers.Change change : slow.weigh(survey, new Metadata(image))) {
             switch (change) {
                 case SlowBrokers.Change.Suspected it -> suspected(it);

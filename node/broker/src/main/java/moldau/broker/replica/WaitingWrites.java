@@ -6,8 +6,8 @@ import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.WriteKind;
-import moldau.replication.isr.CopySurvey;
 import moldau.replication.isr.Leading;
+import moldau.replication.isr.ReplicationDelays;
 
 /// Checks five times a second the writes that wait for replicas on one shard, and does nothing while none waits. It
 /// tells [SlowNodes] which replicas they wait for, proposes removing slow ones from the ISR, and fails the writes if
@@ -81,7 +81,7 @@ final class WaitingWrites {
     }
 
     private void survey(long nowMs) {
-        var survey = new CopySurvey(slow.brokers(), nowMs);
+        var survey = new ReplicationDelays(slow.brokers(), nowMs);
         timed.removeIf(each -> !each.leading().times().look(survey));
         slow.weigh(survey, shard.image());
         // Producers would otherwise wait for their request timeout before they look for the new leader.

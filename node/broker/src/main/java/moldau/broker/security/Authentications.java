@@ -98,7 +98,7 @@ public final class Authentications {
 
         private Principal made(Connection it) {
             var made = maker.make(
-                    new PrincipalMaker.Arrival(protocol, it.peer().host(), it.tlsSession(), null, null, Map.of()));
+                    new PrincipalMaker.Context(protocol, it.peer().host(), it.tlsSession(), null, null, Map.of()));
             if (made == null) throw new Malformed(SaslLogin.NAMELESS);
             return made;
         }
@@ -117,9 +117,9 @@ public final class Authentications {
 
         /// Lets the plug-in build the principal. A token's groups are kept, and the check against super users' names
         /// still applies.
-        private Principal made(ClientConnection client, String mechanism, Exchange.Said.Proved proof) {
+        private Principal made(ClientConnection client, String mechanism, Exchange.Result.Proved proof) {
             Principal user = proof.principal();
-            Principal made = maker.make(new PrincipalMaker.Arrival(
+            Principal made = maker.make(new PrincipalMaker.Context(
                     protocol, client.peer().host(), client.tlsSession(), mechanism, user, proof.negotiated()));
             if (made == null) throw new Malformed(SaslLogin.NAMELESS);
             if (user.claimed() != null) superUsers.check(made);

@@ -55,13 +55,13 @@ final class CertificateNames {
             Matcher matcher = each.pattern.matcher(subject);
             if (!matcher.matches()) continue;
             // Apache Kafka replaces every match, even an empty one at the end, and ACLs name what results.
-            return inLetters(matcher.replaceAll(literal(each.name, matcher)), each.letters);
+            return withCase(matcher.replaceAll(literal(each.name, matcher)), each.letters);
         }
         return null;
     }
 
     /// @param letters L for lower case, U for upper case, or empty to keep the case
-    static String inLetters(String name, String letters) {
+    static String withCase(String name, String letters) {
         return switch (letters) {
             case "L" -> name.toLowerCase(Locale.ENGLISH);
             case "U" -> name.toUpperCase(Locale.ENGLISH);

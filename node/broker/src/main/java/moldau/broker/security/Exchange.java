@@ -19,12 +19,12 @@ interface Exchange {
     /// Evaluates the client's next message. May block.
     ///
     /// @throws Malformed if the message is not valid for the mechanism
-    Said next(byte[] message);
+    Result next(byte[] message);
 
     /// As [#next], on an event loop. It is not called where a plug-in checks credentials.
     ///
     /// @return null if the answer could block, in which case [#next] gets the same message on another thread
-    default Said nextAtOnce(byte[] message) {
+    default Result nextAtOnce(byte[] message) {
         return next(message);
     }
 
@@ -40,16 +40,16 @@ interface Exchange {
     }
 
     /// The result of evaluating a client's message.
-    sealed interface Said {
+    sealed interface Result {
         /// A challenge that the client must answer.
-        record Challenge(byte[] bytes) implements Said {}
+        record Challenge(byte[] bytes) implements Result {}
 
         /// The authentication has succeeded.
         ///
         /// @param lifetimeMs how long the credentials stay valid, or 0 for no limit
         /// @param negotiated a plug-in's properties of the login, for a principal builder
         record Proved(byte[] bytes, Principal principal, long lifetimeMs, Map<String, Object> negotiated)
-                implements Said {
+                implements Result {
             Proved(byte[] bytes, Principal principal) {
                 this(bytes, principal, 0, Map.of());
             }
@@ -58,11 +58,11 @@ interface Exchange {
         /// The authentication has failed.
         ///
         /// @param why the error message for the client
-        record Refused(String why) implements Said {}
+        record Refused(String why) implements Result {}
 
         /// The proof cannot be checked now. The connection is closed without a response, because clients retry after
         /// that, but not after a refusal.
-        record Undecided(String why) implements Said {}
+        record Undecided(String why) implements Result {}
     }
 
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
@@ -81,21 +81,21 @@ interface Exchange {
         }
 
         @Override
-        public Said next(byte[] message) {
+        public Result next(byte[] message) {
             String[] parts = ScramText.text(message).split("\0", -1);
             if (parts.length != 3) throw new Malformed("a PLAIN message has " + parts.length + " parts: expected 3");
             user = parts[1];
             if (parts[1].isEmpty() || parts[2].isEmpty()) {
-                return new Said.Refused("Authentication failed: the username or the password is empty");
+                return new Result.Refused("Authentication failed: the username or the password is empty");
             }
             if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
-                return new Said.Refused(
+                return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             // Applications recognize a wrong password by this text.
             return passwords.test(user, new Secret(parts[2]))
-                    ? new Said.Proved(new byte[0], new Principal("User", parts[1], false))
-                    : new Said.Refused("Authentication failed: Invalid username or password");
+                    ? new Result.Proved(new byte[0], new Principal("User", parts[1], false))
+                    : new Result.Refused("Authentication failed: Invalid username or password");
         }
     }
 
@@ -123,17 +123,17 @@ interface Exchange {
         }
 
         @Override
-        public Said next(byte[] message) {
+        public Result next(byte[] message) {
             return next(message, token -> tokens.check(token, Bearer.extensions(message)));
         }
 
         @Override
-        public Said nextAtOnce(byte[] message) {
+        public Result nextAtOnce(byte[] message) {
             return next(message, tokens::checkAtOnce);
         }
 
-        private Said next(byte[] message, Function<String, TokenCheck.Good> check) {
-            if (!failureReason.isEmpty()) return new Said.Refused(failureReason);
+        private Result next(byte[] message, Function<String, TokenCheck.Good> check) {
+            if (!failureReason.isEmpty()) return new Result.Refused(failureReason);
             TokenCheck.Good good;
             try {
                 good = check.apply(Bearer.token(message));
@@ -142,46 +142,46 @@ interface Exchange {
             } catch (Malformed bad) {
                 if (bad instanceof TokenExpired expired) user = expired.user();
                 failureReason = "Authentication failed: " + bad.getMessage();
-                return new Said.Challenge(ScramText.utf8(BAD));
+                return new Result.Challenge(ScramText.utf8(BAD));
             }
             if (good == null) return null;
             String actsFor = Bearer.actsFor(message);
             if (!actsFor.isEmpty() && !actsFor.equals(good.user())) {
-                return new Said.Refused(
+                return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            return new Said.Proved(new byte[0], good.principal(), good.lifetimeMs(), good.negotiated());
+            return new Result.Proved(new byte[0], good.principal(), good.lifetimeMs(), good.negotiated());
         }
     }
 
     /// GSSAPI (RFC 4752). The ticket that a client shows was made by a KDC for this node's key.
     final class ByTicket implements Exchange {
-        private final Supplier<Kerberos.Talk> key;
+        private final Supplier<Kerberos.GssExchange> key;
         private final KerberosNames names;
-        private Kerberos.Talk talk;
+        private Kerberos.GssExchange talk;
 
-        ByTicket(Supplier<Kerberos.Talk> key, KerberosNames names) {
+        ByTicket(Supplier<Kerberos.GssExchange> key, KerberosNames names) {
             this.key = key;
             this.names = names;
         }
 
         /// Never runs on an event loop, because the JDK reads the keytab file for each ticket.
         @Override
-        public Said nextAtOnce(byte[] message) {
+        public Result nextAtOnce(byte[] message) {
             return null;
         }
 
         @Override
-        public Said next(byte[] message) {
+        public Result next(byte[] message) {
             if (talk == null) talk = key.get();
             byte[] answer = talk.answer(message);
-            if (!talk.isOver()) return new Said.Challenge(answer);
+            if (!talk.isOver()) return new Result.Challenge(answer);
             String name = names.of(talk.peer());
             if (name == null) {
-                return new Said.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
+                return new Result.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
                         + " matches " + talk.peer());
             }
-            return new Said.Proved(answer, new Principal("User", name, false));
+            return new Result.Proved(answer, new Principal("User", name, false));
         }
     }
 
@@ -227,12 +227,12 @@ interface Exchange {
         }
 
         @Override
-        public Said next(byte[] message) {
+        public Result next(byte[] message) {
             String text = ScramText.text(message);
             return known == null ? first(text) : last(text);
         }
 
-        private Said first(String text) {
+        private Result first(String text) {
             int second = text.indexOf(',', text.indexOf(',') + 1);
             if (second < 0 || !text.startsWith("n,")) {
                 throw new Malformed("the SCRAM client requested channel binding, which is not supported");
@@ -243,7 +243,7 @@ interface Exchange {
             if (!bare.startsWith("n=")) throw new Malformed("the SCRAM message begins with an unknown attribute");
             user = ScramText.unescaped(ScramText.part(parts, "n"));
             if (!actsFor.isEmpty() && !actsFor.equals("a=" + ScramText.escaped(user))) {
-                return new Said.Refused(
+                return new Result.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             if ("true".equalsIgnoreCase(parts.get("tokenauth"))) {
@@ -255,10 +255,10 @@ interface Exchange {
             String answer = "r=" + nonce + ",s=" + ScramText.base64(known.salt()) + ",i=" + known.iterations();
             header = text.substring(0, second + 1);
             before = bare + "," + answer;
-            return new Said.Challenge(ScramText.utf8(answer));
+            return new Result.Challenge(ScramText.utf8(answer));
         }
 
-        private Said last(String text) {
+        private Result last(String text) {
             Map<String, String> parts = ScramText.read(text);
             int proofAt = text.lastIndexOf(",p=");
             if (proofAt < 0) throw new Malformed("the SCRAM message does not end with a proof");
@@ -270,14 +270,14 @@ interface Exchange {
             boolean isProved = mechanism.isProof(ScramText.bytes(parts, "p"), known.storedKey(), all);
             if (!isOurs || !isProved) return refused();
             String signature = "v=" + ScramText.base64(mechanism.signature(known.serverKey(), all));
-            return token == null ? new Said.Proved(ScramText.utf8(signature), new Principal("User", user, false))
-                    : new Said.Proved(ScramText.utf8(signature), new Principal("User", token.owner(), true),
+            return token == null ? new Result.Proved(ScramText.utf8(signature), new Principal("User", user, false))
+                    : new Result.Proved(ScramText.utf8(signature), new Principal("User", token.owner(), true),
                             token.lifetimeMs(), Map.of());
         }
 
-        private Said refused() {
+        private Result refused() {
             // Applications recognize a wrong password by this text.
-            return new Said.Refused("Authentication failed during authentication due to invalid credentials with "
+            return new Result.Refused("Authentication failed during authentication due to invalid credentials with "
                     + "SASL mechanism " + mechanism.saslName());
         }
     }

@@ -90,6 +90,6 @@ final class KerberosNames {
             String to = CertificateNames.literal(rule.to, from);
             text = rule.all ? from.replaceAll(to) : from.replaceFirst(to);
         }
-        return CertificateNames.inLetters(text, rule.letters);
+        return CertificateNames.withCase(text, rule.letters);
     }
 }

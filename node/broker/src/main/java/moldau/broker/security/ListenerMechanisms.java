@@ -133,7 +133,7 @@ final class ListenerMechanisms {
     private Supplier<Exchange> kerberos(Jaas.Entry entry, Settings its) {
         Credentials.check(Credentials.GSSAPI, entry);
         Kerberos kerberos = node.world.kerberos();
-        Supplier<Kerberos.Talk> key = kerberos.acceptor(entry.option("keyTab"), entry.option("principal"));
+        Supplier<Kerberos.GssExchange> key = kerberos.acceptor(entry.option("keyTab"), entry.option("principal"));
         var names = new KerberosNames(kerberos.realm(), its.get(AccessSettings.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
         return () -> new Exchange.ByTicket(key, names);
     }

@@ -10,7 +10,7 @@ import moldau.base.Loop;
 import moldau.base.Work;
 import moldau.base.World;
 import moldau.broker.connection.ClientConnection;
-import moldau.broker.security.Exchange.Said;
+import moldau.broker.security.Exchange.Result;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,21 +35,21 @@ final class LoginThreads {
     /// Gives `then` the outcome on the client's event loop, unless the client has gone.
     ///
     /// @param messageBytes the size of what the step holds
-    void run(ClientConnection client, int messageBytes, Supplier<Said> step, Consumer<Said> then) {
+    void run(ClientConnection client, int messageBytes, Supplier<Result> step, Consumer<Result> then) {
         long bytes = (long) LOGIN_BYTES + messageBytes;
         if (waitingBytes.addAndGet(bytes) > WAITING_BYTES_MAX) {
             waitingBytes.addAndGet(-bytes);
-            then.accept(new Said.Undecided("too many logins are waiting for their credentials to be checked"));
+            then.accept(new Result.Undecided("too many logins are waiting for their credentials to be checked"));
             return;
         }
         var isOver = new AtomicBoolean();
-        var outcome = new AtomicReference<Said>(
-                new Said.Undecided("the credentials were not checked within " + WAIT_MS_MAX + " ms"));
+        var outcome = new AtomicReference<Result>(
+                new Result.Undecided("the credentials were not checked within " + WAIT_MS_MAX + " ms"));
         Work.Done end = client.done(failure -> {
             // An unexpected exception only fails the login, so that unauthenticated clients cannot bring a node down.
             if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
             if (isOver.getAndSet(true) || client.isClosed()) return;
-            then.accept(failure == null ? outcome.get() : new Said.Refused("Authentication failed"));
+            then.accept(failure == null ? outcome.get() : new Result.Refused("Authentication failed"));
         });
         Loop.Timer deadline = client.loop().at(clock.nanosIn(WAIT_MS_MAX), () -> end.done(null));
         work.run(null, () -> {

@@ -10,7 +10,7 @@ record PluginScramUsers(LoginHandler handler, ScramUsers builtIn) implements Exc
     public Scram of(ScramMechanism mechanism, String user) {
         Scram known = handler.credential(user);
         boolean isUsable = known != null && known.iterations() >= ScramMechanism.ITERATIONS_MIN;
-        return isUsable ? known : builtIn.madeUp(mechanism, user);
+        return isUsable ? known : builtIn.decoyCredential(mechanism, user);
     }
 
     @Override

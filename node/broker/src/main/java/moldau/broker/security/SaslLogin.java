@@ -47,7 +47,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private final ClientConnection client;
     private final Map<String, ListenerMechanisms.Offer> mechanisms;
     private final Terms terms;
-    private final BiFunction<String, Exchange.Said.Proved, Principal> naming;
+    private final BiFunction<String, Exchange.Result.Proved, Principal> naming;
     private String mechanism = NO_MECHANISM;
     private Exchange exchange;
     private boolean isBare;
@@ -64,7 +64,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     /// @param naming builds the connection's principal from the mechanism and its result, or throws [Malformed]
     SaslLogin(
             ClientConnection client, Map<String, ListenerMechanisms.Offer> mechanisms, Terms terms,
-            BiFunction<String, Exchange.Said.Proved, Principal> naming) {
+            BiFunction<String, Exchange.Result.Proved, Principal> naming) {
         this.naming = naming;
         this.client = client;
         this.mechanisms = mechanisms;
@@ -94,7 +94,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     }
 
     @Override
-    public boolean awaitsProof() {
+    public boolean awaitsSaslToken() {
         return exchange != null;
     }
 
@@ -137,25 +137,25 @@ final class SaslLogin implements ListenerAuthentication.Login {
         else check(proof, this::answerBare);
     }
 
-    private void answerBare(Exchange.Said said) {
+    private void answerBare(Exchange.Result said) {
         switch (said) {
-            case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(challenge(bytes));
-            case Exchange.Said.Proved proved -> {
+            case Exchange.Result.Challenge(byte[] bytes) -> client.sendBare(challenge(bytes));
+            case Exchange.Result.Proved proved -> {
                 exchange = null;
                 isBare = false;
                 ended(proved.principal().toString(), Outcome.SUCCESS);
                 client.letIn(proved.principal(), lifetimeMs(proved));
                 client.sendBare(proved.bytes());
             }
-            case Exchange.Said.Refused(String why) -> hangUp(why);
-            case Exchange.Said.Undecided(String why) -> hangUp(why);
+            case Exchange.Result.Refused(String why) -> hangUp(why);
+            case Exchange.Result.Undecided(String why) -> hangUp(why);
         }
     }
 
-    private void check(byte[] proof, Consumer<Exchange.Said> then) {
+    private void check(byte[] proof, Consumer<Exchange.Result> then) {
         ListenerMechanisms.Offer offer = mechanisms.get(mechanism);
         Exchange asked = exchange;
-        Exchange.Said atOnce = offer.isPlugin() ? null : outcome(() -> asked.nextAtOnce(proof));
+        Exchange.Result atOnce = offer.isPlugin() ? null : outcome(() -> asked.nextAtOnce(proof));
         if (atOnce != null) {
             then.accept(atOnce);
             return;
@@ -170,30 +170,30 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     /// The principal is built on the thread that has checked the proof, because a plug-in's handler may leave something
     /// there for its principal builder.
-    private Exchange.Said outcome(Supplier<Exchange.Said> step) {
+    private Exchange.Result outcome(Supplier<Exchange.Result> step) {
         try {
-            Exchange.Said said = step.get();
-            if (!(said instanceof Exchange.Said.Proved proved)) return said;
-            return new Exchange.Said.Proved(
+            Exchange.Result said = step.get();
+            if (!(said instanceof Exchange.Result.Proved proved)) return said;
+            return new Exchange.Result.Proved(
                     proved.bytes(), naming.apply(mechanism, proved), proved.lifetimeMs(), Map.of());
         } catch (LoginUndecided later) {
-            return new Exchange.Said.Undecided(later.getMessage());
+            return new Exchange.Result.Undecided(later.getMessage());
         } catch (Malformed nonsense) {
-            return new Exchange.Said.Refused("Authentication failed: " + nonsense.getMessage());
+            return new Exchange.Result.Refused("Authentication failed: " + nonsense.getMessage());
         }
     }
 
-    private void answer(Exchange.Said said, Responder responder) {
+    private void answer(Exchange.Result said, Responder responder) {
         switch (said) {
-            case Exchange.Said.Challenge(byte[] bytes) ->
+            case Exchange.Result.Challenge(byte[] bytes) ->
                     responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(challenge(bytes))::write);
-            case Exchange.Said.Proved proved -> letIn(proved, responder);
-            case Exchange.Said.Refused(String why) -> refuse(responder, why);
-            case Exchange.Said.Undecided(String why) -> hangUp(why);
+            case Exchange.Result.Proved proved -> letIn(proved, responder);
+            case Exchange.Result.Refused(String why) -> refuse(responder, why);
+            case Exchange.Result.Undecided(String why) -> hangUp(why);
         }
     }
 
-    private void letIn(Exchange.Said.Proved proved, Responder responder) {
+    private void letIn(Exchange.Result.Proved proved, Responder responder) {
         exchange = null;
         if (client.isIn() && !client.principal().isSame(proved.principal())) {
             refuse(responder, "This connection belongs to " + client.principal() + ", and cannot re-authenticate as "
@@ -208,7 +208,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     }
 
     /// Returns 0 for a session that never ends. Clients could not add a time beyond a century to their clocks.
-    private long lifetimeMs(Exchange.Said.Proved proved) {
+    private long lifetimeMs(Exchange.Result.Proved proved) {
         long limitMs = terms.lifetimesMs().get(mechanism);
         long ms = proved.lifetimeMs() == 0 || limitMs == 0
                 ? Math.max(proved.lifetimeMs(), limitMs)

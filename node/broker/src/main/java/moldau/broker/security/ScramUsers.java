@@ -49,11 +49,11 @@ final class ScramUsers implements Exchange.Users {
     @Override
     public Scram of(ScramMechanism mechanism, String user) {
         Scram known = image.scrams().get(new Scram.Key(mechanism.code(), user));
-        return known != null ? known : madeUp(mechanism, user);
+        return known != null ? known : decoyCredential(mechanism, user);
     }
 
     /// A credential for an unknown user, so that nobody can tell which users there are.
-    Scram madeUp(ScramMechanism mechanism, String user) {
+    Scram decoyCredential(ScramMechanism mechanism, String user) {
         byte[] salt = Arrays.copyOf(mechanism.signature(secret, "salt of " + user), SALT_BYTES);
         // Nobody has the password behind a key like this.
         byte[] key = mechanism.signature(secret, "key of " + user);

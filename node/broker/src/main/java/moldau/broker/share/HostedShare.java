@@ -30,9 +30,9 @@ import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
-import moldau.state.share.StateAnswer;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.state.share.StateBatch;
-import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,7 +65,7 @@ final class HostedShare implements Requester {
     private final SharePartitionKey key;
     private final Partition partition;
     private final Shard shard;
-    private final Means means;
+    private final Context context;
     private final int leaderEpoch;
     private final Watch watch;
     private final QueueMemory.Account memory;
@@ -98,20 +98,20 @@ final class HostedShare implements Requester {
     private long timerMs = Machine.NEVER;
 
     /// @param forget is called when a share partition has been unloaded
-    record Means(
+    record Context(
             ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters, QueueRoom room,
             Seldom troubles, Consumer<SharePartitionKey> forget) {}
 
     /// @param delays the pending delays of the instance that this one replaces
-    HostedShare(SharePartitionKey key, Partition partition, Means means, List<SharePartition.Delay> delays) {
+    HostedShare(SharePartitionKey key, Partition partition, Context context, List<SharePartition.Delay> delays) {
         this.formerDelays = delays;
         this.key = key;
         this.partition = partition;
         this.shard = partition.shard();
-        this.means = means;
+        this.context = context;
         this.leaderEpoch = partition.leaderEpoch();
-        this.memory = means.room().memory().open();
-        this.excerpts = new Excerpts(means.room().memory().open());
+        this.memory = context.room().memory().open();
+        this.excerpts = new Excerpts(context.room().memory().open());
         this.watch = partition.watch(() -> run(this::news));
         this.usedMs = shard.clock().nowMs();
     }
@@ -129,7 +129,7 @@ final class HostedShare implements Requester {
     }
 
     void load() {
-        means.states().ask(new StateQuestion.Read(key, leaderEpoch), this, stored -> {
+        context.states().ask(new ShareStateRequest.Read(key, leaderEpoch), this, stored -> {
             if (isEnded) return;
             stateEpoch = stored.stateEpoch();
             if (stored.isRefusal()) cannotLoad(stored);
@@ -143,11 +143,11 @@ final class HostedShare implements Requester {
     private void begin(long start) {
         if (isEnded) return;
         if (start < 0) {
-            cannotLoad(StateAnswer.refusal(Errors.NOT_LEADER_OR_FOLLOWER, null));
+            cannotLoad(ShareStateResult.refusal(Errors.NOT_LEADER_OR_FOLLOWER, null));
             return;
         }
         ShareProgress progress = ShareProgress.startingAt(start);
-        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, progress), this, written -> {
+        context.states().ask(new ShareStateRequest.Write(key, stateEpoch, leaderEpoch, progress), this, written -> {
             if (isEnded) return;
             if (written.isRefusal()) cannotLoad(written);
             else serve(progress, written.roomBytes());
@@ -167,12 +167,12 @@ final class HostedShare implements Requester {
 
     /// Ends a failed load. Members cannot handle an unavailable share coordinator, so for that they get no records and
     /// no error.
-    private void cannotLoad(StateAnswer refusal) {
+    private void cannotLoad(ShareStateResult refusal) {
         if (!ShareStates.isUnavailable(refusal.error())) loadFailure = objection(refusal);
         end(Errors.NONE);
     }
 
-    private static Objection objection(StateAnswer refusal) {
+    private static Objection objection(ShareStateResult refusal) {
         short error = switch (refusal.error()) {
             case Errors.FENCED_LEADER_EPOCH, Errors.FENCED_STATE_EPOCH, Errors.NOT_LEADER_OR_FOLLOWER ->
                     Errors.NOT_LEADER_OR_FOLLOWER;
@@ -262,18 +262,18 @@ final class HostedShare implements Requester {
         var acquisition = new Acquisition(
                 machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
         assert quietIn.isEmpty() || partition.hasNewsPending() : "I101: a share session skips records of " + key;
-        var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
+        var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::warnOfInvalidTime);
         var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
         Delivery delivery = reader.read(bytesMax, isFirst);
-        means.room().countRead(reader.logBytes());
+        context.room().countRead(reader.logBytes());
         if (!delivery.acquired().isEmpty()) shard.oversight().locksRecords(partition);
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;
     }
 
-    private void namesNoTime(long offset) {
-        if (!means.troubles().isDue(key.group())) return;
+    private void warnOfInvalidTime(long offset) {
+        if (!context.troubles().isDue(key.group())) return;
         LOG.warn("Share group {} delivers offset {} of {} immediately: its header {} is not a time such as"
                 + " 1767225600000 or 2026-01-01T00:00:00Z", Printable.escape(key.group()), offset, partition,
                 Printable.escape(terms().rules().scheduling().notBeforeHeader()));
@@ -366,8 +366,8 @@ final class HostedShare implements Requester {
         newcomers = new HashSet<>();
         ShareProgress change = machine.takeChange();
         if (terms().rules().scheduling().backoffMs() > 0) change = change.releasedAt(shard.clock().wallMs());
-        var write = new StateQuestion.Write(key, stateEpoch, leaderEpoch, change);
-        means.states().ask(write, this, written -> {
+        var write = new ShareStateRequest.Write(key, stateEpoch, leaderEpoch, change);
+        context.states().ask(write, this, written -> {
             isWriting = false;
             writtenMs = shard.clock().nowMs();
             newcomersOfWrite = Set.of();
@@ -380,9 +380,9 @@ final class HostedShare implements Requester {
         });
     }
 
-    private void cannotWrite(StateAnswer refusal, Objection objection) {
+    private void cannotWrite(ShareStateResult refusal, Objection objection) {
         boolean isUnexpected = objection.error() == Errors.UNKNOWN_SERVER_ERROR;
-        if (isUnexpected && means.troubles().isDue("unwritten " + key.group())) {
+        if (isUnexpected && context.troubles().isDue("unwritten " + key.group())) {
             LOG.error("The share coordinator does not store the progress of share group {} in {}, so acknowledged"
                     + " records will be delivered again: {}", Printable.escape(key.group()), partition,
                     objection.why());
@@ -395,12 +395,12 @@ final class HostedShare implements Requester {
         if (now == limit) return;
         limit = now;
         if (now == null) {
-            means.room().ended(key);
+            context.room().ended(key);
             return;
         }
         var shortage = new QueueRoom.Shortage(key.group(), partition.toString(), now);
-        means.room().began(key, shortage);
-        if (!means.troubles().isDue(now + " " + key.group())) return;
+        context.room().began(key, shortage);
+        if (!context.troubles().isDue(now + " " + key.group())) return;
         LOG.warn("Share group {} holds back records of {} until earlier ones are finished. {}",
                 Printable.escape(key.group()), partition, shortage.advice());
     }
@@ -408,7 +408,7 @@ final class HostedShare implements Requester {
     private void sendLetters(StateBatch dead) {
         if (dead == null || isEnded) return;
         isSendingLetters = true;
-        means.deadLetters().send(partition, key.group(), terms(), dead, this, last -> {
+        context.deadLetters().send(partition, key.group(), terms(), dead, this, last -> {
             isSendingLetters = false;
             if (isEnded) return;
             if (last >= dead.first()) machine.archived(dead.first(), last);
@@ -452,7 +452,7 @@ final class HostedShare implements Requester {
         excerpts.forget();
         report(null);
         if (timer != null) timer.cancel();
-        means.forget().accept(key);
+        context.forget().accept(key);
         for (Consumer<Objection> each : unwritten) each.accept(new Objection(error, null));
         unwritten.clear();
         wakeSessions();
@@ -460,6 +460,6 @@ final class HostedShare implements Requester {
     }
 
     private ShareGroupConfigs.Terms terms() {
-        return means.configs().terms(key.group());
+        return context.configs().terms(key.group());
     }
 }

@@ -9,7 +9,7 @@ import moldau.broker.partition.Partition;
 import moldau.log.LogSettings;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.RecordTraits;
-import moldau.state.share.StateAnswer;
+import moldau.state.share.ShareStateResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +47,13 @@ final class QueueHold {
     }
 
     /// Whether a group may have unfinished records before `end`. That is assumed if the coordinator returned an error.
-    static boolean mayNeed(StateAnswer progress, long end) {
+    static boolean mayNeed(ShareStateResult progress, long end) {
         boolean hasSubscribed = progress.stateEpoch() > 0 || progress.progress().start() >= 0;
         return progress.isRefusal() || hasSubscribed && progress.progress().start() < end;
     }
 
     /// @param found gets the offset before which this group needs no record
-    void find(DeliveryRules now, StateAnswer progress, long expiredEnd, LongConsumer found) {
+    void find(DeliveryRules now, ShareStateResult progress, long expiredEnd, LongConsumer found) {
         long wallMs = partition.shard().wallMs();
         follow(now, progress, wallMs);
         if (progress.progress().start() >= retriesEnd) {
@@ -77,7 +77,7 @@ final class QueueHold {
         }
     }
 
-    private void follow(DeliveryRules now, StateAnswer progress, long wallMs) {
+    private void follow(DeliveryRules now, ShareStateResult progress, long wallMs) {
         long told = progress.isRefusal() ? start : progress.progress().start();
         long next = Math.max(told, partition.log().earliestOffset());
         boolean isCancelled = job != null && job.offset() < next && job.notBeforeMs() > wallMs;

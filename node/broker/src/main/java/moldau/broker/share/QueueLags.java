@@ -19,8 +19,8 @@ import moldau.state.share.QueueMemory;
 import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
 import moldau.state.share.SharePartitionKey;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 
 /// Counts the due jobs of share groups that have delays, in the partitions that one shard leads. On the shard's loop.
@@ -99,11 +99,11 @@ public final class QueueLags implements Component {
             beganMs = shard.clock().nowMs();
             // The end is taken before the state, so that jobs which come and are finished in between do not count.
             end = led.log().highWatermark();
-            states.ask(new StateQuestion.Summarize(key, true), Requester.on(shard.loop(), job), state -> {
+            states.ask(new ShareStateRequest.Summarize(key, true), Requester.on(shard.loop(), job), state -> {
                 if (isDropped()) return;
                 if (state.isRefusal()) {
                     answer(new Answer(state.error(), null));
-                } else if (state.progress().start() < 0 || state.roomBytes() == StateAnswer.NO_BITMAPS) {
+                } else if (state.progress().start() < 0 || state.roomBytes() == ShareStateResult.NO_BITMAPS) {
                     // A coordinator of Apache Kafka does not say which jobs are finished.
                     answer(Answer.UNCOUNTED);
                 } else {
@@ -113,7 +113,7 @@ public final class QueueLags implements Component {
             });
         }
 
-        private void follow(StateAnswer state) {
+        private void follow(ShareStateResult state) {
             if (!isReadable(partition)) {
                 endTurn(Answer.NOT_LEADER);
                 return;

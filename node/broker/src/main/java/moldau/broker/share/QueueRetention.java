@@ -18,8 +18,8 @@ import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.SharePartitionKey;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.mirror.TopicMirror;
 
 /// Keeps retention from deleting the delayed jobs of share groups. Runs on the shard's event loop.
@@ -99,7 +99,7 @@ public final class QueueRetention implements RetentionHolds, Component {
 
     private void requestProgress(Partition partition, Check check, String group) {
         var key = new SharePartitionKey(group, partition.topicId(), partition.name().partition());
-        states.ask(new StateQuestion.Summarize(key), Requester.on(shard.loop(), job), progress -> {
+        states.ask(new ShareStateRequest.Summarize(key), Requester.on(shard.loop(), job), progress -> {
             if (checks.get(partition) != check) return;
             if (!QueueHold.mayNeed(progress, check.deletableEnd)) {
                 check.holds.remove(group);
@@ -111,7 +111,7 @@ public final class QueueRetention implements RetentionHolds, Component {
         });
     }
 
-    private void search(Partition partition, Check check, String group, StateAnswer progress) {
+    private void search(Partition partition, Check check, String group, ShareStateResult progress) {
         Task self = searches.peek();
         QueueHold hold = check.holds.computeIfAbsent(group, _ -> new QueueHold(partition, group, job));
         DeliveryRules rules = configs.terms(group).rules();

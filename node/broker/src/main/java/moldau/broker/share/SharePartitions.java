@@ -24,19 +24,19 @@ import moldau.wire.Errors;
 /// first fetched from, and dropped when nobody has asked for it for a while. On the shard's loop.
 public final class SharePartitions implements Component {
     private final Shard shard;
-    private final HostedShare.Means means;
+    private final HostedShare.Context context;
     private final Map<SharePartitionKey, HostedShare> hosted = new LinkedHashMap<>();
 
     public SharePartitions(Shard shard, ShareGroupConfigs configs, ShareStates states, DeadLetterSender deadLetters,
             QueueRoom room) {
         this.shard = shard;
-        this.means = new HostedShare.Means(
+        this.context = new HostedShare.Context(
                 configs, states, deadLetters, room, new Seldom(shard.clock()), hosted::remove);
     }
 
     /// Returns the group's record lock duration.
     public int lockMs(String group) {
-        return means.configs().terms(group).rules().lockMs();
+        return context.configs().terms(group).rules().lockMs();
     }
 
     /// @return why this broker does not serve the partition; [Errors#NONE] if it does
@@ -65,7 +65,7 @@ public final class SharePartitions implements Component {
         }
         known = hosted.get(key);
         if (known != null) return known;
-        var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), means, delays);
+        var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), context, delays);
         hosted.put(key, fresh);
         fresh.run(fresh::load);
         return fresh;

@@ -12,9 +12,9 @@ import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.ShareStateCopy;
-import moldau.state.share.StateAnswer;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.state.share.StateBatch;
-import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DeleteShareGroupStateRequest;
@@ -30,57 +30,57 @@ import moldau.wire.message.Response;
 import moldau.wire.message.WriteShareGroupStateRequest;
 import moldau.wire.message.WriteShareGroupStateResponse;
 
-/// Converts [StateQuestion] and [StateAnswer] to and from the messages of the five share state APIs.
+/// Converts [ShareStateRequest] and [ShareStateResult] to and from the messages of the five share state APIs.
 public final class ShareStateMessages {
     private ShareStateMessages() {}
 
-    static Request request(StateQuestion question) {
+    static Request request(ShareStateRequest question) {
         String group = question.key().group();
         Uuid topic = question.key().topicId();
         int index = question.key().partition();
         return switch (question) {
-            case StateQuestion.Initialize it -> new InitializeShareGroupStateRequest(group, List.of(
+            case ShareStateRequest.Initialize it -> new InitializeShareGroupStateRequest(group, List.of(
                     new InitializeShareGroupStateRequest.Topic(topic, List.of(
                             new InitializeShareGroupStateRequest.Partition(
                                     index, it.stateEpoch(), it.start(), ShareStateCopy.write(it.progress()))))));
-            case StateQuestion.Read it -> new ReadShareGroupStateRequest(group, List.of(
+            case ShareStateRequest.Read it -> new ReadShareGroupStateRequest(group, List.of(
                     new ReadShareGroupStateRequest.Topic(topic, List.of(
                             new ReadShareGroupStateRequest.Partition(index, it.leaderEpoch())))));
-            case StateQuestion.Write it -> new WriteShareGroupStateRequest(group, List.of(
+            case ShareStateRequest.Write it -> new WriteShareGroupStateRequest(group, List.of(
                     new WriteShareGroupStateRequest.Topic(topic, List.of(written(it)))));
-            case StateQuestion.Summarize it -> new ReadShareGroupStateSummaryRequest(group, List.of(
+            case ShareStateRequest.Summarize it -> new ReadShareGroupStateSummaryRequest(group, List.of(
                     new ReadShareGroupStateSummaryRequest.Topic(topic, List.of(
                             new ReadShareGroupStateSummaryRequest.Partition(index, 0)))), it.includesState());
-            case StateQuestion.Delete _ -> new DeleteShareGroupStateRequest(group, List.of(
+            case ShareStateRequest.Delete _ -> new DeleteShareGroupStateRequest(group, List.of(
                     new DeleteShareGroupStateRequest.Topic(topic, List.of(
                             new DeleteShareGroupStateRequest.Partition(index)))));
         };
     }
 
     /// @param response to a [#request]; null if there was none
-    static StateAnswer answer(Response response) {
-        Stream<StateAnswer> rows = switch (response) {
+    static ShareStateResult answer(Response response) {
+        Stream<ShareStateResult> rows = switch (response) {
             case InitializeShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+                    .map(row -> ShareStateResult.refusal(row.errorCode(), row.errorMessage()));
             case WriteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage())
+                    .map(row -> ShareStateResult.refusal(row.errorCode(), row.errorMessage())
                             .withRoomBytes(row.roomBytes()));
             case DeleteShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> StateAnswer.refusal(row.errorCode(), row.errorMessage()));
+                    .map(row -> ShareStateResult.refusal(row.errorCode(), row.errorMessage()));
             case ReadShareGroupStateResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0, stored(row),
-                            row.roomBytes()));
+                    .map(row -> new ShareStateResult(row.errorCode(), row.errorMessage(), row.stateEpoch(), 0,
+                            stored(row), row.roomBytes()));
             case ReadShareGroupStateSummaryResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
-                    .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
+                    .map(row -> new ShareStateResult(row.errorCode(), row.errorMessage(), row.stateEpoch(),
                             row.leaderEpoch(), summarized(row),
-                            row.state() == null ? StateAnswer.NO_BITMAPS : ShareCoordinator.STATE_BYTES_MAX,
+                            row.state() == null ? ShareStateResult.NO_BITMAPS : ShareCoordinator.STATE_BYTES_MAX,
                             row.redeliveries()));
             case null, default -> Stream.empty();
         };
         try {
-            return rows.findFirst().orElse(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+            return rows.findFirst().orElse(ShareStateResult.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
         } catch (Malformed malformed) {
-            return StateAnswer.refusal(Errors.UNKNOWN_SERVER_ERROR,
+            return ShareStateResult.refusal(Errors.UNKNOWN_SERVER_ERROR,
                     "The coordinator reported " + malformed.getMessage());
         }
     }
@@ -88,28 +88,28 @@ public final class ShareStateMessages {
     /// Returns the operations in another broker's request, in order.
     ///
     /// @throws Malformed if it contains invalid offsets or states
-    public static List<StateQuestion> questions(Request request) {
-        var all = new ArrayList<StateQuestion>();
+    public static List<ShareStateRequest> questions(Request request) {
+        var all = new ArrayList<ShareStateRequest>();
         switch (request) {
             case InitializeShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Initialize(key(it.groupId(), topic.topicId(), row.partition()),
+                    all.add(new ShareStateRequest.Initialize(key(it.groupId(), topic.topicId(), row.partition()),
                             row.stateEpoch(), ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE)))));
             case ReadShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Read(key(it.groupId(), topic.topicId(), row.partition()),
+                    all.add(new ShareStateRequest.Read(key(it.groupId(), topic.topicId(), row.partition()),
                             row.leaderEpoch()))));
             case WriteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
                     all.add(write(key(it.groupId(), topic.topicId(), row.partition()), row))));
             case ReadShareGroupStateSummaryRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Summarize(key(it.groupId(), topic.topicId(), row.partition())))));
+                    all.add(new ShareStateRequest.Summarize(key(it.groupId(), topic.topicId(), row.partition())))));
             case DeleteShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
-                    all.add(new StateQuestion.Delete(key(it.groupId(), topic.topicId(), row.partition())))));
+                    all.add(new ShareStateRequest.Delete(key(it.groupId(), topic.topicId(), row.partition())))));
             default -> throw new AssertionError(request.api());
         }
         return all;
     }
 
     /// @param answers one for each of the request's [#questions]
-    public static Response response(Request request, Iterator<StateAnswer> answers) {
+    public static Response response(Request request, Iterator<ShareStateResult> answers) {
         return switch (request) {
             case InitializeShareGroupStateRequest it -> new InitializeShareGroupStateResponse(map(it.topics(),
                     topic -> new InitializeShareGroupStateResponse.Topic(topic.topicId(),
@@ -137,18 +137,18 @@ public final class ShareStateMessages {
         };
     }
 
-    private static WriteShareGroupStateRequest.Partition written(StateQuestion.Write it) {
+    private static WriteShareGroupStateRequest.Partition written(ShareStateRequest.Write it) {
         var batches = map(it.change().batches(), batch -> new WriteShareGroupStateRequest.StateBatch(
                 batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(), batch.releasedWallMs()));
         return new WriteShareGroupStateRequest.Partition(it.key().partition(), it.stateEpoch(), it.leaderEpoch(),
                 it.change().start(), it.change().finished(), batches);
     }
 
-    private static StateQuestion write(SharePartitionKey key, WriteShareGroupStateRequest.Partition row) {
+    private static ShareStateRequest write(SharePartitionKey key, WriteShareGroupStateRequest.Partition row) {
         var batches = map(row.stateBatches(),
                 it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount())
                         .releasedAt(it.releasedAtMs()));
-        return new StateQuestion.Write(key, row.stateEpoch(), row.leaderEpoch(),
+        return new ShareStateRequest.Write(key, row.stateEpoch(), row.leaderEpoch(),
                 new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), batches));
     }
 
@@ -159,7 +159,7 @@ public final class ShareStateMessages {
         return new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, batches, OffsetSet.of(row.finishedBitmap()));
     }
 
-    private static ReadShareGroupStateResponse.Partition whole(int index, StateAnswer it) {
+    private static ReadShareGroupStateResponse.Partition whole(int index, ShareStateResult it) {
         ShareProgress stored = it.progress().stored(ShareCoordinator.STATE_BYTES_MAX);
         var batches = map(stored.batches(), batch -> new ReadShareGroupStateResponse.StateBatch(
                 batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(), batch.releasedWallMs()));
@@ -172,7 +172,8 @@ public final class ShareStateMessages {
                 : new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of());
     }
 
-    private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it, boolean withState) {
+    private static ReadShareGroupStateSummaryResponse.Partition summary(
+            int index, ShareStateResult it, boolean withState) {
         return new ReadShareGroupStateSummaryResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
                 it.leaderEpoch(), it.progress().start(), it.progress().finished(), it.redeliveries(),
                 withState ? ShareStateCopy.write(it.progress()) : null);
@@ -182,8 +183,8 @@ public final class ShareStateMessages {
         return new SharePartitionKey(group, topicId, partition);
     }
 
-    private static <Q, A> List<A> rows(List<Q> asked, Iterator<StateAnswer> answers,
-            BiFunction<Q, StateAnswer, A> row) {
+    private static <Q, A> List<A> rows(List<Q> asked, Iterator<ShareStateResult> answers,
+            BiFunction<Q, ShareStateResult, A> row) {
         return map(asked, each -> row.apply(each, answers.next()));
     }
 

@@ -13,8 +13,8 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,12 +50,13 @@ public final class ShareStates implements Component {
     }
 
     /// Sends a request, and retries it after retriable errors until the time limit.
-    public void ask(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
+    public void ask(ShareStateRequest question, Requester requester, Consumer<ShareStateResult> answer) {
         sendWithRetries(question, requester, answer, shard.clock().nowMs() + RETRY_TIMEOUT_MS, PAUSE_MS_MIN);
     }
 
     private void sendWithRetries(
-            StateQuestion question, Requester requester, Consumer<StateAnswer> answer, long untilMs, long pauseMs) {
+            ShareStateRequest question, Requester requester, Consumer<ShareStateResult> answer, long untilMs,
+            long pauseMs) {
         sendOnce(question, requester, it -> {
             if (isStopped) return;
             boolean mayPass = isUnavailable(it.error()) || it.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
@@ -73,7 +74,7 @@ public final class ShareStates implements Component {
         });
     }
 
-    private void warnUnavailable(StateAnswer last) {
+    private void warnUnavailable(ShareStateResult last) {
         if (!troubles.isDue("unavailable")) return;
         LOG.warn("Share groups wait for {}: {}", CoordinatorTopics.SHARES,
                 shard.image().topic(CoordinatorTopics.SHARES) != null ? Errors.message(last.error())
@@ -87,7 +88,7 @@ public final class ShareStates implements Component {
                 || error == Errors.NOT_COORDINATOR;
     }
 
-    private void sendOnce(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
+    private void sendOnce(ShareStateRequest question, Requester requester, Consumer<ShareStateResult> answer) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
         if (topic == null) createTopic.run();
         int leader = topic == null ? -1 : topic.partition(partitionOf(question, topic)).leader();
@@ -96,17 +97,17 @@ public final class ShareStates implements Component {
             return;
         }
         brokers.ask(leader, ShareStateMessages.request(question), requester.callback(response -> {
-            StateAnswer it = ShareStateMessages.answer(response);
+            ShareStateResult it = ShareStateMessages.answer(response);
             shard.loop().insist(requester.task(() -> answer.accept(it)));
         }));
     }
 
     /// Asks once, and only if the coordinator is in this broker.
-    public void askHere(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
-        Consumer<StateAnswer> back = it -> shard.loop().insist(requester.task(() -> answer.accept(it)));
+    public void askHere(ShareStateRequest question, Requester requester, Consumer<ShareStateResult> answer) {
+        Consumer<ShareStateResult> back = it -> shard.loop().insist(requester.task(() -> answer.accept(it)));
         TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
         if (topic == null) {
-            back.accept(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+            back.accept(ShareStateResult.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
             return;
         }
         int partition = partitionOf(question, topic);
@@ -114,7 +115,7 @@ public final class ShareStates implements Component {
         ShareLoop.on(there, requester.task(() -> coordinators.apply(there.index()).ask(partition, question, back)));
     }
 
-    private static int partitionOf(StateQuestion question, TopicImage topic) {
+    private static int partitionOf(ShareStateRequest question, TopicImage topic) {
         return CoordinatorTopics.partitionOf(question.key().coordinatorKey(), topic.partitionCount());
     }
 

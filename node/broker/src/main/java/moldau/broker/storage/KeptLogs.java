@@ -307,7 +307,7 @@ public final class KeptLogs {
     /// in the meantime would purge one more topic.
     ///
     /// @param kept in the order in which they are purged
-    public List<KeptTopic> inTheWay(List<KeptTopic> kept, int freePercent) {
+    public List<KeptTopic> topicsToPurge(List<KeptTopic> kept, int freePercent) {
         var chosen = new LinkedHashSet<KeptTopic>();
         for (DataDirectory directory : dirs.found()) {
             if (dirs.isOffline(directory.disk().dir())) continue;
@@ -349,7 +349,7 @@ public final class KeptLogs {
         return sizes;
     }
 
-    /// The size of all kept logs, as far as [#inTheWay] has measured them.
+    /// The size of all kept logs, as far as [#topicsToPurge] has measured them.
     public long sizeBytes() {
         return entries.values().stream().mapToLong(each -> Math.max(0, each.bytes)).sum();
     }

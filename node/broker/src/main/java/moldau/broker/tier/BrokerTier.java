@@ -40,7 +40,7 @@ public final class BrokerTier {
     final TierRate fetchRate;
     final int runBytes;
     final RemoteCacheBudget cacheBudget;
-    final CatalogPost catalogPost;
+    final CatalogMailbox catalogPost;
 
     /// Reads and searches that wait for a thread or have one.
     final AtomicInteger reads = new AtomicInteger();
@@ -69,7 +69,7 @@ public final class BrokerTier {
         long cacheBytes = Math.min(
                 settings.get(TieringSettings.MOLDAU_REMOTE_CACHE_BYTES), world.memory().remoteStorageBytes());
         this.keyTableBytes = world.memory().compactionBytes() / 2;
-        this.catalogPost = new CatalogPost(world.loops().count());
+        this.catalogPost = new CatalogMailbox(world.loops().count());
         int blockBytes = Math.clamp(cacheBytes / 2 / RUNS_IN_CACHE, RUN_BYTES_MIN, RUN_BYTES_MAX);
         // A chunk that is compressed or encrypted can only be read whole.
         boolean isPlain = !form.compresses() && form.keyId() == null;

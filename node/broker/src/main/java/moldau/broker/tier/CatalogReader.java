@@ -54,8 +54,8 @@ final class CatalogReader {
     private final Shard shard;
     private final Shards shards;
     private final BrokerTier tier;
-    private final CatalogPost post;
-    private final Ways ways;
+    private final CatalogMailbox mailbox;
+    private final Channels channels;
     private final Seldom troubles;
     private final GuardedJob job;
     private final Map<Integer, Feed> feeds = new TreeMap<>();
@@ -66,7 +66,7 @@ final class CatalogReader {
     private boolean isCreating;
 
     /// The reader's connections. Fetches have their own, so that other requests do not queue behind a long poll.
-    record Ways(Brokers fetching, Brokers asking, ControllerChannel controller) {}
+    record Channels(Brokers fetching, Brokers asking, ControllerChannel controller) {}
 
     /// One partition of the topic.
     private static final class Feed {
@@ -74,12 +74,12 @@ final class CatalogReader {
         boolean isCaughtUp;
     }
 
-    CatalogReader(Shard shard, Shards shards, BrokerTier tier, Ways ways) {
+    CatalogReader(Shard shard, Shards shards, BrokerTier tier, Channels channels) {
         this.shard = shard;
         this.shards = shards;
         this.tier = tier;
-        this.post = tier.catalogPost;
-        this.ways = ways;
+        this.mailbox = tier.catalogPost;
+        this.channels = channels;
         this.troubles = new Seldom(shard.clock());
         this.job = new GuardedJob(shard, "reading of " + NAME, () -> {
             feeds.clear();
@@ -105,14 +105,14 @@ final class CatalogReader {
     }
 
     private void fetchAll() {
-        if (post.takeRereadRequest()) feeds.clear();
+        if (mailbox.takeRereadRequest()) feeds.clear();
         TopicImage topic = topic();
-        boolean isWanted = post.takeTopicCreationRequest();
+        boolean isWanted = mailbox.takeTopicCreationRequest();
         if (topic == null) {
             if (isWanted && !isCreating) create();
             return;
         }
-        for (int index : post.wanted()) {
+        for (int index : mailbox.wanted()) {
             if (index < topic.partitionCount() && !feeds.containsKey(index)) begin(index, 0);
         }
         for (int index : List.copyOf(feeds.keySet())) {
@@ -124,7 +124,7 @@ final class CatalogReader {
         var feed = new Feed();
         feed.position = offset;
         feeds.put(index, feed);
-        for (int i = 0; i < shards.count(); i++) post.send(i, new CatalogPost.Begun(index, topicId));
+        for (int i = 0; i < shards.count(); i++) mailbox.send(i, new CatalogMailbox.Begun(index, topicId));
     }
 
     private void create() {
@@ -141,7 +141,7 @@ final class CatalogReader {
                         config(TopicSettings.MIN_INSYNC_REPLICAS,
                                 Math.min(replicas, wanted.get(TierStoreSettings.MIN_ISR)))));
         isCreating = true;
-        ways.controller.ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(CREATE_MS),
+        channels.controller.ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(CREATE_MS),
                 CREATE_VERSION, shard.loop(), response -> {
                     shard.loop().at(shard.clock().nanosIn(WAIT_MS), () -> isCreating = false);
                     if (!(response instanceof CreateTopicsResponse it) || it.topics().isEmpty()) return;
@@ -158,7 +158,7 @@ final class CatalogReader {
 
     private void fetch(int leader) {
         TopicImage topic = topic();
-        if (topic == null || leadersInFlight.contains(leader) || post.isBehind()) return;
+        if (topic == null || leadersInFlight.contains(leader) || mailbox.isBehind()) return;
         var rows = new ArrayList<FetchRequest.Partition>();
         var of = new HashMap<Integer, Feed>();
         feeds.forEach((index, feed) -> {
@@ -173,7 +173,7 @@ final class CatalogReader {
         var request = FetchRequest.DEFAULT.withMaxWaitMs(mayWait ? WAIT_MS : 0).withMinBytes(1)
                 .withMaxBytes(FETCH_BYTES).withTopics(List.of(FetchRequest.Topic.DEFAULT.withTopic(NAME)
                         .withTopicId(topic.id()).withPartitions(rows)));
-        ways.fetching.ask(leader, request, job.callback(response -> {
+        channels.fetching.ask(leader, request, job.callback(response -> {
             boolean isWell = response instanceof FetchResponse it && it.errorCode() == Errors.NONE && take(it, of);
             leadersInFlight.remove(leader);
             if (response == null) warn("read", "broker " + leader + " does not answer on its inter-broker listener");
@@ -205,7 +205,7 @@ final class CatalogReader {
         boolean catchesUp = isWell && !feed.isCaughtUp && feed.position >= row.highWatermark();
         feed.isCaughtUp |= catchesUp;
         for (int i = 0; i < shards.count() && (catchesUp || feed.position > before); i++) {
-            post.send(i, new CatalogPost.Read(
+            mailbox.send(i, new CatalogMailbox.Read(
                     row.partitionIndex(), byLoop.getOrDefault(i, List.of()), feed.position, feed.isCaughtUp));
         }
         return isWell;
@@ -246,7 +246,7 @@ final class CatalogReader {
         var row = ListOffsetsRequest.Partition.DEFAULT.withPartitionIndex(index).withTimestamp(-2);
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTopics(
                 List.of(ListOffsetsRequest.Topic.DEFAULT.withName(NAME).withPartitions(List.of(row))));
-        ways.asking.ask(shard.image().partition(topicId, index) instanceof PartitionImage now ? now.leader() : -1,
+        channels.asking.ask(shard.image().partition(topicId, index) instanceof PartitionImage now ? now.leader() : -1,
                 request, response -> {
                     if (!(response instanceof ListOffsetsResponse it) || feeds.get(index) != feed) return;
                     it.topics().stream().flatMap(each -> each.partitions().stream())

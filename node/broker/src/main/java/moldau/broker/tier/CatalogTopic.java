@@ -89,15 +89,15 @@ final class CatalogTopic {
         for (Feed each : before) each.giveUp();
     }
 
-    private void take(CatalogPost.News news) {
+    private void take(CatalogMailbox.News news) {
         switch (news) {
-            case CatalogPost.Begun(int index, Uuid topicId) -> {
+            case CatalogMailbox.Begun(int index, Uuid topicId) -> {
                 // The old feed is replaced only after its pending writes are failed, so that forget() still finds them
                 // after a bug.
                 if (feeds.get(index) instanceof Feed before) before.giveUp();
                 feeds.put(index, new Feed(topicId));
             }
-            case CatalogPost.Read read -> {
+            case CatalogMailbox.Read read -> {
                 Feed feed = feeds.get(read.partition());
                 if (feed == null) return;
                 read.records().forEach(feed.catalog::apply);

@@ -64,7 +64,7 @@ public final class ShardTier implements Component {
         Brokers writing = brokers.apply("tier-writer");
         this.topic = new CatalogTopic(shard, shards, tier, writing);
         this.reader = shard.loop().index() > 0 ? null : new CatalogReader(
-                shard, shards, tier, new CatalogReader.Ways(brokers.apply("tier-reader"), writing, controller));
+                shard, shards, tier, new CatalogReader.Channels(brokers.apply("tier-reader"), writing, controller));
         this.steps = new TierSteps(shard, tier, topic, meters);
         this.deleted = new DeletedTopics(this, controller);
         this.runs = new RunCache(this);

@@ -72,7 +72,7 @@ final class TierLeader {
     /// Whether the metadata still says that we lead, in this epoch.
     boolean isCurrent() {
         return !isAbandoned && !partition.isGone() && !all.isStopped() && partition.knownEpoch() == epoch
-                && tiered.isAppointed();
+                && tiered.isLeaderInMetadata();
     }
 
     /// After a bug. A step that is under way ends as if another broker led.

@@ -84,7 +84,7 @@ final class TieredPartition implements Tier {
     }
 
     /// Whether the metadata makes this broker the leader, which it may not have become yet.
-    boolean isAppointed() {
+    boolean isLeaderInMetadata() {
         PartitionImage image = all.shard.image().partition(id.topicId(), id.partition());
         return partition.isLeader() || isHeldBack && image != null && image.leader() == all.tier.nodeId
                 && image.leaderEpoch() == partition.knownEpoch();
@@ -129,7 +129,7 @@ final class TieredPartition implements Tier {
             leader = null;
             all.steps.uploadFailures.forget(id);
         }
-        if (leader == null && isAppointed()) leader = new TierLeader(this, all);
+        if (leader == null && isLeaderInMetadata()) leader = new TierLeader(this, all);
         if (catalog() == null) return;
         if (leader != null) leader.tick();
         long nowMs = all.shard.clock().nowMs();

@@ -34,11 +34,11 @@ class AuthenticationsTest {
     /// kafka-python and aiokafka send the broker's service name as their authorization id.
     @Test
     void aKerberosClientIsWhoItsTicketSays() {
-        var talk = standIn(Kerberos.Talk.class, Map.of("answer", new byte[0], "isOver", true,
+        var talk = standIn(Kerberos.GssExchange.class, Map.of("answer", new byte[0], "isOver", true,
                 "peer", "ann@EXAMPLE.ORG", "actsFor", "kafka@b1.example.org"));
         var exchange = new Exchange.ByTicket(() -> talk, new KerberosNames("EXAMPLE.ORG", List.of("DEFAULT")));
 
-        var proved = assertInstanceOf(Exchange.Said.Proved.class, exchange.next(new byte[0]));
+        var proved = assertInstanceOf(Exchange.Result.Proved.class, exchange.next(new byte[0]));
         assertEquals("User:ann", proved.principal().toString());
     }
 

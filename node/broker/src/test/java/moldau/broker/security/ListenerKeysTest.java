@@ -26,7 +26,7 @@ class ListenerKeysTest {
             _ -> file.getBytes(StandardCharsets.US_ASCII), TlsIdentity.ClientCertificate.NONE);
 
     private Authority.Issued endingIn(int days) {
-        return authority.issue(new Authority.Wish("CN=node", List.of("localhost"),
+        return authority.issue(new Authority.Spec("CN=node", List.of("localhost"),
                 NOW.minus(Duration.ofDays(10)), NOW.plus(Duration.ofDays(days))));
     }
 

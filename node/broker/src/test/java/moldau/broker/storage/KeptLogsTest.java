@@ -138,18 +138,18 @@ class KeptLogsTest {
         leave(A, OLD, 0);
         leave(A, NEW, 0);
         KeptLogs logs = start(100_000, A);
-        assertEquals(List.of(OLD), logs.inTheWay(List.of(OLD, NEW), FREE_PERCENT));
+        assertEquals(List.of(OLD), logs.topicsToPurge(List.of(OLD, NEW), FREE_PERCENT));
 
         logs.saw(keeping(NEW), 1);
-        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not begun");
+        assertEquals(List.of(), logs.topicsToPurge(List.of(NEW), FREE_PERCENT), "the removal has not begun");
 
         beginToRemoveOld(logs, keeping(NEW));
         assertTrue(host.disk(A).usableBytes() < LOG_BYTES, "the files are still there");
-        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not ended");
+        assertEquals(List.of(), logs.topicsToPurge(List.of(NEW), FREE_PERCENT), "the removal has not ended");
 
         universe.run(1_000_000_000L);
-        assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT));
-        assertEquals(List.of(NEW), logs.inTheWay(List.of(NEW), 70));
+        assertEquals(List.of(), logs.topicsToPurge(List.of(NEW), FREE_PERCENT));
+        assertEquals(List.of(NEW), logs.topicsToPurge(List.of(NEW), 70));
     }
 
     @Test
@@ -160,6 +160,6 @@ class KeptLogsTest {
         leave(B, OLD, 0);
         leave(B, NEW, 1);
 
-        assertEquals(List.of(NEW), start(100_000, A, B).inTheWay(List.of(OLD, NEW, newest), FREE_PERCENT));
+        assertEquals(List.of(NEW), start(100_000, A, B).topicsToPurge(List.of(OLD, NEW, newest), FREE_PERCENT));
     }
 }

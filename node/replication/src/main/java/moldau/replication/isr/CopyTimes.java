@@ -35,7 +35,7 @@ public final class CopyTimes {
     /// Adds to the survey who was late and who was in time since the last look.
     ///
     /// @return whether there is a write to look at again
-    public boolean look(CopySurvey survey) {
+    public boolean look(ReplicationDelays survey) {
         isTiming = false;
         for (Progress each : leading.progress()) {
             if (isTimed(each, survey)) {
@@ -53,7 +53,7 @@ public final class CopyTimes {
 
     /// A follower is timed outside the ISR too, to see whether writes would wait for it. That begins when it has
     /// caught up: a replica that is new, or has been away, or is stuck for good, says nothing about its broker.
-    private boolean isTimed(Progress replica, CopySurvey survey) {
+    private boolean isTimed(Progress replica, ReplicationDelays survey) {
         if (replica.counts) return true;
         long nowMs = survey.nowMs();
         boolean isAway = nowMs - replica.fetchedMs() >= STUCK_MS && !survey.isSuspect(replica.id);
@@ -61,24 +61,24 @@ public final class CopyTimes {
         return replica.hasCaughtUp;
     }
 
-    private void compare(Progress replica, CopySurvey survey) {
+    private void compare(Progress replica, ReplicationDelays survey) {
         long peerMs = Long.MAX_VALUE;
         for (Progress each : leading.progress()) {
             if (each != replica && isInSyncFollower(each)) peerMs = Math.min(peerMs, each.time.paceMs());
         }
         if (peerMs == Long.MAX_VALUE) return;
         CopyTime time = replica.time;
-        CopySurvey.Tally tally = survey.of(replica.id);
+        ReplicationDelays.Tally tally = survey.of(replica.id);
         if (time.hasFinishedInTime()) tally.inTime(time.tookMs());
         if (time.waitedMs() > Math.max(timeoutMs(replica, tally), Slowness.FAR_TIMES * peerMs)) {
             time.late(survey.nowMs());
             tally.late(time.waitedMs());
-            if (replica.counts) tally.heldUp(new CopySurvey.Holdup(time.waitedMs(), peerMs));
+            if (replica.counts) tally.heldUp(new ReplicationDelays.Holdup(time.waitedMs(), peerMs));
         }
     }
 
-    private void checkLeader(CopySurvey survey) {
-        CopySurvey.Tally tally = survey.ofAllFollowers();
+    private void checkLeader(ReplicationDelays survey) {
+        ReplicationDelays.Tally tally = survey.ofAllFollowers();
         long nowMs = survey.nowMs();
         long leastMs = Long.MAX_VALUE;
         boolean areAllSilent = true;
@@ -97,7 +97,7 @@ public final class CopyTimes {
     }
 
     /// One slow broker cannot make the quickest of several followers late, but the load can.
-    private void checkLoad(CopySurvey survey) {
+    private void checkLoad(ReplicationDelays survey) {
         int followers = 0;
         long leastMs = Long.MAX_VALUE;
         for (Progress each : leading.progress()) {
@@ -110,7 +110,7 @@ public final class CopyTimes {
         else survey.ofLoad().inTime(0);
     }
 
-    private long timeoutMs(Progress replica, CopySurvey.Tally tally) {
+    private long timeoutMs(Progress replica, ReplicationDelays.Tally tally) {
         boolean isNewcomer = replica.id != leading.replicas().self() && replica.endOffset == Leading.UNKNOWN;
         return tally.patienceMs() * (isNewcomer ? NEWCOMER_TIMES : 1);
     }

@@ -120,14 +120,14 @@ public final class SlowBrokers {
     }
 
     /// Evaluates one event loop's survey, and returns the followers that became suspected or trusted.
-    public synchronized List<Change> weigh(CopySurvey survey, Cluster cluster) {
+    public synchronized List<Change> weigh(ReplicationDelays survey, Cluster cluster) {
         long nowMs = survey.nowMs();
         survey.brokers().forEach((broker, tally) -> slowness(broker).add(tally, nowMs));
         serving.add(survey.concluded(), nowMs);
         load.add(survey.ofLoad(), nowMs);
         var changes = new ArrayList<Change>(0);
         for (int each : suspects) {
-            if (nowMs - slowness(each).ailingMs() >= probations.get(each).lastsMs) changes.add(trust(each, nowMs));
+            if (nowMs - slowness(each).degradedMs() >= probations.get(each).lastsMs) changes.add(trust(each, nowMs));
         }
         for (int each : survey.brokers().keySet()) {
             if (each == limits.self() || !cluster.mayLeaveEarly(each)) {
@@ -136,21 +136,21 @@ public final class SlowBrokers {
             }
             removableFollowers.add(each);
             boolean isNew = slowness(each).isSlow(nowMs) && !suspects.contains(each);
-            if (isNew && cluster.areFew(ailing(cluster, nowMs))) changes.add(suspect(each, nowMs));
+            if (isNew && cluster.areFew(degraded(cluster, nowMs))) changes.add(suspect(each, nowMs));
         }
         return changes;
     }
 
     /// Returns the active brokers that are slow or nearly so. Without the latter, a cluster-wide overload would always
     /// evict the first broker to cross the limit.
-    private Set<Integer> ailing(Cluster cluster, long nowMs) {
-        var ailing = new TreeSet<>(suspects);
+    private Set<Integer> degraded(Cluster cluster, long nowMs) {
+        var degraded = new TreeSet<>(suspects);
         brokers.forEach((broker, slowness) -> {
-            if (slowness.isAiling(nowMs)) ailing.add(broker);
+            if (slowness.isDegraded(nowMs)) degraded.add(broker);
         });
-        if (serving.isAiling(nowMs)) ailing.add(limits.self());
-        ailing.removeIf(each -> !cluster.isActive(each));
-        return ailing;
+        if (serving.isDegraded(nowMs)) degraded.add(limits.self());
+        degraded.removeIf(each -> !cluster.isActive(each));
+        return degraded;
     }
 
     private Change suspect(int broker, long nowMs) {
@@ -161,7 +161,7 @@ public final class SlowBrokers {
             next.lastsMs = Math.min(PROBATION_MS_MAX, 2 * before.lastsMs);
         }
         listSuspects();
-        CopySurvey.Holdup holdup = slowness(broker).holdup();
+        ReplicationDelays.Holdup holdup = slowness(broker).holdup();
         return new Change.Suspected(broker, holdup.waitedMs(), holdup.peerMs(), next.lastsMs);
     }
 
@@ -184,16 +184,16 @@ public final class SlowBrokers {
         brokers.forEach((broker, slowness) -> {
             if (broker != limits.self() && !suspects.contains(broker)) slowness.forgive();
         });
-        var tally = new CopySurvey.Tally(serving.patienceMs());
+        var tally = new ReplicationDelays.Tally(serving.patienceMs());
         if (pauseMs > tally.patienceMs()) {
             tally.late(Math.min(pauseMs, PAUSE_MS_MAX));
-            tally.heldUp(new CopySurvey.Holdup(pauseMs, pauseMs));
+            tally.heldUp(new ReplicationDelays.Holdup(pauseMs, pauseMs));
         } else {
             tally.inTime(pauseMs);
         }
         serving.add(tally, nowMs);
         if (pauseMs > Slowness.LATE_MS_MIN) {
-            var strain = new CopySurvey.Tally(Slowness.LATE_MS_MIN);
+            var strain = new ReplicationDelays.Tally(Slowness.LATE_MS_MIN);
             strain.late(Math.min(pauseMs, PAUSE_MS_MAX));
             load.add(strain, nowMs);
         }
@@ -211,15 +211,15 @@ public final class SlowBrokers {
     /// @param lateMs when it was last late for this partition
     synchronized boolean keepsOut(int broker, long lateMs, long nowMs) {
         Slowness slowness = slowness(broker);
-        long healthyMs = nowMs - Math.max(lateMs, slowness.widelyAilingMs());
+        long healthyMs = nowMs - Math.max(lateMs, slowness.widelyDegradedMs());
         if (suspects.contains(broker)) return healthyMs < probations.get(broker).lastsMs;
-        return removableFollowers.contains(broker) && slowness.isAiling(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
+        return removableFollowers.contains(broker) && slowness.isDegraded(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
     }
 
     /// Whether this broker's writes have been late for a while at all followers, for whatever reason. The complaint of
     /// another leader then shows an overload, and not that this one would do better.
     public synchronized boolean isStrained(long nowMs) {
-        return load.isAiling(nowMs);
+        return load.isDegraded(nowMs);
     }
 
     /// @return null if this broker is not slow as a leader

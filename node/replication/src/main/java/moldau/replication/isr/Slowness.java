@@ -18,9 +18,9 @@ final class Slowness {
     /// The time before this has been added to the debt, or taken off.
     private long settledMs = CopyTime.NEVER;
     private long lateMs = CopyTime.NEVER;
-    private long ailingMs = CopyTime.NEVER;
-    private long widelyAilingMs = CopyTime.NEVER;
-    private CopySurvey.Holdup holdup = CopySurvey.Holdup.NONE;
+    private long degradedMs = CopyTime.NEVER;
+    private long widelyDegradedMs = CopyTime.NEVER;
+    private ReplicationDelays.Holdup holdup = ReplicationDelays.Holdup.NONE;
 
     /// @param usualMs what is assumed until writes have shown better
     Slowness(long usualMs) {
@@ -31,7 +31,7 @@ final class Slowness {
         return Math.max(LATE_MS_MIN, (long) (FAR_TIMES * usualMs));
     }
 
-    void add(CopySurvey.Tally tally, long nowMs) {
+    void add(ReplicationDelays.Tally tally, long nowMs) {
         if (tally.usualMs() >= 0) usualMs += (tally.usualMs() - usualMs) / USUAL_SURVEYS;
         if (tally.hasLate()) {
             late(tally, nowMs);
@@ -43,7 +43,7 @@ final class Slowness {
         }
     }
 
-    private void late(CopySurvey.Tally tally, long nowMs) {
+    private void late(ReplicationDelays.Tally tally, long nowMs) {
         holdup = debtMs == 0 ? tally.holdup() : holdup.orWorse(tally.holdup());
         // Writes that wait at the same time count once.
         long addedMs = Math.min(tally.waitedMs(), Math.max(0, nowMs - lateMs));
@@ -51,8 +51,8 @@ final class Slowness {
         lateMs = Math.max(lateMs, nowMs);
         settledMs = lateMs;
         if (debtMs < DEBT_MS_MAX / 2) return;
-        ailingMs = lateMs;
-        if (tally.isWidelyLate()) widelyAilingMs = lateMs;
+        degradedMs = lateMs;
+        if (tally.isWidelyLate()) widelyDegradedMs = lateMs;
     }
 
     void forgive() {
@@ -66,26 +66,26 @@ final class Slowness {
 
     /// Whether the broker was slow at most `spanMs` ago, and no timely write has reduced its debt since.
     boolean wasSlowWithin(long spanMs, long nowMs) {
-        return debtMs == DEBT_MS_MAX && nowMs - ailingMs <= spanMs && holdup != CopySurvey.Holdup.NONE;
+        return debtMs == DEBT_MS_MAX && nowMs - degradedMs <= spanMs && holdup != ReplicationDelays.Holdup.NONE;
     }
 
     /// Whether it is slow, or at least half way there.
-    boolean isAiling(long nowMs) {
-        return debtMs > 0 && nowMs - ailingMs <= DEBT_MS_MAX;
+    boolean isDegraded(long nowMs) {
+        return debtMs > 0 && nowMs - degradedMs <= DEBT_MS_MAX;
     }
 
     /// When it last had a late write that was more than a hiccup.
-    long ailingMs() {
-        return ailingMs;
+    long degradedMs() {
+        return degradedMs;
     }
 
-    /// As [#ailingMs], counting only surveys in which the broker was late for many partitions.
-    long widelyAilingMs() {
-        return widelyAilingMs;
+    /// As [#degradedMs], counting only surveys in which the broker was late for many partitions.
+    long widelyDegradedMs() {
+        return widelyDegradedMs;
     }
 
     /// The longest wait of a write for it since it was last free of debt.
-    CopySurvey.Holdup holdup() {
+    ReplicationDelays.Holdup holdup() {
         return holdup;
     }
 }

@@ -95,7 +95,7 @@ final class PacedLeader implements SlowBrokers.Cluster {
     }
 
     private void look() {
-        var survey = new CopySurvey(slow, nowMs);
+        var survey = new ReplicationDelays(slow, nowMs);
         partitions.forEach(each -> each.times().look(survey));
         changes.addAll(slow.weigh(survey, this));
         for (int suspect : slow.suspects()) {
@@ -127,7 +127,7 @@ final class PacedLeader implements SlowBrokers.Cluster {
     }
 
     @Override
-    public boolean areFew(Set<Integer> ailing) {
-        return ailing.size() <= Math.max(1, brokers.length / 3);
+    public boolean areFew(Set<Integer> degraded) {
+        return degraded.size() <= Math.max(1, brokers.length / 3);
     }
 }

@@ -29,7 +29,7 @@ import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.status.GroupSurvey;
-import moldau.status.GroupSurvey.Fares;
+import moldau.status.GroupSurvey.AllGroupStats;
 import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
 import org.slf4j.Logger;
@@ -42,8 +42,8 @@ final class ClusterObserver implements AutoCloseable {
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final long QUERY_TIMEOUT_MS = 5_000;
 
-    private record Answers(Fares groups, List<DiskRoom> disks) {
-        static final Answers NONE = new Answers(Fares.UNKNOWN, List.of());
+    private record Answers(AllGroupStats groups, List<DiskRoom> disks) {
+        static final Answers NONE = new Answers(AllGroupStats.UNKNOWN, List.of());
     }
 
     private final NodeSettings settings;
@@ -63,21 +63,21 @@ final class ClusterObserver implements AutoCloseable {
         this.directories = List.copyOf(all);
     }
 
-    Observation look(long atMs, Vitals.Glance glance) {
-        ClusterImage image = settings.isBroker() ? glance.image() : null;
+    Observation look(long atMs, Vitals.Summary summary) {
+        ClusterImage image = settings.isBroker() ? summary.image() : null;
         Answers answers = image == null ? Answers.NONE : queryBrokers(image);
         var disks = new ArrayList<>(ownDisks());
         disks.addAll(answers.disks);
         return new Observation(atMs, image == null ? ClusterImage.NO_BROKER : image.brokerInCharge(),
-                image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds(),
-                glance.queues(), glance.mirrors());
+                image == null ? null : missing(image), answers.groups, disks, summary.certificateSeconds(),
+                summary.queues(), summary.mirrors());
     }
 
     private Answers queryBrokers(ClusterImage image) {
         var brokers = new ArrayList<Integer>();
         for (var each : image.brokers()) if (!each.getValue().fenced()) brokers.add(each.getKey());
         var offsets = image.topic(OFFSETS_TOPIC);
-        if (offsets == null && brokers.size() <= 1) return new Answers(Fares.NONE, List.of());
+        if (offsets == null && brokers.size() <= 1) return new Answers(AllGroupStats.NONE, List.of());
         if (!latestQuery.isDone()) return Answers.NONE;
         var answers = new CompletableFuture<Answers>();
         Thread.ofVirtual().name("lookout").start(() -> {
@@ -99,13 +99,13 @@ final class ClusterObserver implements AutoCloseable {
     }
 
     /// @param offsets null if the cluster has no groups yet
-    private Fares groups(Admin admin, TopicImage offsets, List<Integer> brokers) {
-        if (offsets == null) return Fares.NONE;
-        Fares groups = survey.look(admin, brokers);
+    private AllGroupStats groups(Admin admin, TopicImage offsets, List<Integer> brokers) {
+        if (offsets == null) return AllGroupStats.NONE;
+        AllGroupStats groups = survey.look(admin, brokers);
         // The list of groups is incomplete if a partition of the offsets topic has no leader.
         boolean isWhole = groups.isWhole();
         for (int i = 0; i < offsets.partitionCount(); i++) isWhole &= offsets.partition(i).hasLeader();
-        return new Fares(groups.all(), isWhole);
+        return new AllGroupStats(groups.all(), isWhole);
     }
 
     /// Directories that share a disk count once.

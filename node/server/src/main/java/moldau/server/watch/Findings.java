@@ -64,7 +64,7 @@ final class Findings {
         var found = new ArrayList<Warning>();
         var unmeasured = new HashSet<String>();
         var named = new HashSet<String>();
-        for (GroupSurvey.Fare each : seen.groups().all()) {
+        for (GroupSurvey.GroupStats each : seen.groups().all()) {
             named.add(each.group());
             if (each.lag() < 0 || each.behindMs() < 0) unmeasured.add(each.group());
             else group(each, seen.atMs(), open, found);
@@ -99,7 +99,7 @@ final class Findings {
         return trend;
     }
 
-    private void group(GroupSurvey.Fare it, long nowMs, Set<String> open, List<Warning> to) {
+    private void group(GroupSurvey.GroupStats it, long nowMs, Set<String> open, List<Warning> to) {
         Past first = trend(groups, it.group(), new Past(nowMs, it.lag(), it.leftMs()), GROUP_TREND_MS).getFirst();
         String nobody = it.hasMembers() ? "" : " The group has no active members.";
         long grown = it.lag() - first.amount;

@@ -140,14 +140,14 @@ public final class NodeWatch implements AutoCloseable {
     }
 
     void look(long nowMs) {
-        Vitals.Glance glance = node.vitals().glance();
-        Observation found = observer.look(nowMs, glance);
+        Vitals.Summary summary = node.vitals().summary();
+        Observation found = observer.look(nowMs, summary);
         if (checks.isClosed()) return;
         warningsGuard.attempt(() -> {
             warn(found);
             saveWarnings();
         });
-        historyGuard.attempt(() -> write("history", () -> history.add(sampler.next(glance, found))));
+        historyGuard.attempt(() -> write("history", () -> history.add(sampler.next(summary, found))));
         historyGuard.attempt(() -> write("failovers", failovers::save));
     }
 

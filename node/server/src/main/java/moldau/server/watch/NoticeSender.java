@@ -32,15 +32,15 @@ final class NoticeSender implements AutoCloseable {
 
     private interface Receiver {
         /// Sends a notice. It returns after success or a permanent rejection, and throws if a retry may help.
-        void take(Letter letter) throws IOException, InterruptedException, ExecutionException;
+        void take(Payload payload) throws IOException, InterruptedException, ExecutionException;
     }
 
-    private record Letter(String id, byte[] json) {}
+    private record Payload(String id, byte[] json) {}
 
     private final String name;
     private final Containment containment;
     private final Receiver receiver;
-    private final BlockingQueue<Letter> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
+    private final BlockingQueue<Payload> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
     private final Thread thread;
     private volatile boolean isClosed;
 
@@ -53,14 +53,14 @@ final class NoticeSender implements AutoCloseable {
 
     /// Only its host is ever logged: the rest may be a secret.
     static NoticeSender to(URI url, Containment containment) {
-        return new NoticeSender(url.getHost(), containment, letter -> post(url, letter));
+        return new NoticeSender(url.getHost(), containment, payload -> post(url, payload));
     }
 
     static NoticeSender to(NodeConnection cluster, String topic, Containment containment) {
-        return new NoticeSender("topic " + topic, containment, letter -> write(cluster, topic, letter));
+        return new NoticeSender("topic " + topic, containment, payload -> write(cluster, topic, payload));
     }
 
-    private static void post(URI url, Letter letter) throws IOException {
+    private static void post(URI url, Payload payload) throws IOException {
         var http = (HttpURLConnection) url.toURL().openConnection();
         try {
             http.setConnectTimeout(TIMEOUT_MS);
@@ -73,7 +73,7 @@ final class NoticeSender implements AutoCloseable {
             }
             http.setDoOutput(true);
             try (var out = http.getOutputStream()) {
-                out.write(letter.json);
+                out.write(payload.json);
             }
             int status = http.getResponseCode();
             if (status >= 500 || status == 408 || status == 429) throw new IOException("HTTP status " + status);
@@ -85,7 +85,7 @@ final class NoticeSender implements AutoCloseable {
         }
     }
 
-    private static void write(NodeConnection cluster, String topic, Letter letter)
+    private static void write(NodeConnection cluster, String topic, Payload payload)
             throws InterruptedException, ExecutionException {
         try {
             if (!cluster.producer().knows(topic)) {
@@ -94,7 +94,7 @@ final class NoticeSender implements AutoCloseable {
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) LOG.debug("The topic {} was not made", topic, e);
         }
-        cluster.write(Event.of(topic, letter.id.getBytes(StandardCharsets.UTF_8), letter.json));
+        cluster.write(Event.of(topic, payload.id.getBytes(StandardCharsets.UTF_8), payload.json));
     }
 
     /// Whether all earlier notices are delivered or on their way.
@@ -103,7 +103,7 @@ final class NoticeSender implements AutoCloseable {
     }
 
     void send(String id, byte[] json) {
-        while (!waiting.offer(new Letter(id, json))) {
+        while (!waiting.offer(new Payload(id, json))) {
             if (waiting.poll() != null) LOG.warn(
                     "Dropped a warning for {}, because {} warnings are already waiting to be sent", name, WAITING_MAX);
         }
@@ -112,8 +112,8 @@ final class NoticeSender implements AutoCloseable {
     private void deliver() {
         try {
             while (!isClosed) {
-                Letter letter = waiting.take();
-                for (long pauseMs = PAUSE_FIRST_MS; !isClosed && !isTaken(letter, pauseMs == PAUSE_FIRST_MS);
+                Payload payload = waiting.take();
+                for (long pauseMs = PAUSE_FIRST_MS; !isClosed && !isTaken(payload, pauseMs == PAUSE_FIRST_MS);
                         pauseMs = Math.min(PAUSE_MAX_MS, 2 * pauseMs)) {
                     Thread.sleep(Duration.ofMillis(pauseMs));
                 }
@@ -123,9 +123,9 @@ final class NoticeSender implements AutoCloseable {
         }
     }
 
-    private boolean isTaken(Letter letter, boolean isFirstTry) throws InterruptedException {
+    private boolean isTaken(Payload payload, boolean isFirstTry) throws InterruptedException {
         try {
-            receiver.take(letter);
+            receiver.take(payload);
             return true;
         } catch (IOException | ExecutionException | RuntimeException | Error e) {
             if (isClosed) return false;

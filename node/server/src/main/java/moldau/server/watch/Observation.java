@@ -14,11 +14,12 @@ import moldau.wire.mirror.MirrorReport;
 /// @param disks of this node, and of the other brokers that responded
 /// @param certificateSeconds the time until the certificate of each local listener expires
 /// @param queues the share partitions of this node that hold back records
-record Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
-        Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues, MirrorReport mirrors) {
+record Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurvey.AllGroupStats groups,
+        List<DiskRoom> disks, Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues,
+        MirrorReport mirrors) {
     /// Of a node without mirrors.
-    Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurvey.Fares groups, List<DiskRoom> disks,
-            Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {
+    Observation(long atMs, int inCharge, MissingReplicas replicas, GroupSurvey.AllGroupStats groups,
+            List<DiskRoom> disks, Map<String, Long> certificateSeconds, List<QueueRoom.Shortage> queues) {
         this(atMs, inCharge, replicas, groups, disks, certificateSeconds, queues, MirrorReport.EMPTY);
     }
 

@@ -3,9 +3,9 @@ package moldau.server.watch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Reading;
 import moldau.base.metrics.Readings;
-import moldau.base.metrics.Spread;
 import moldau.broker.Vitals;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.history.HistorySample;
@@ -28,18 +28,18 @@ final class Sampler {
     }
 
     /// @param seen at the end of the sample's time, or a little later
-    HistorySample next(Vitals.Glance glance, Observation seen) {
+    HistorySample next(Vitals.Summary summary, Observation seen) {
         var sample = new HistorySample((seen.atMs() / NodeHistory.STEP_MS - 1) * NodeHistory.STEP_MS);
-        if (glance.partitions() != null) sizes(glance.partitions(), sample);
+        if (summary.partitions() != null) sizes(summary.partitions(), sample);
         long sinceMs = seen.atMs() - beforeMs;
         // Rates are left out after a pause or a clock jump, because they cannot be attributed to this interval.
         boolean isInStep = before != null && sinceMs > NodeHistory.STEP_MS / 2 && sinceMs < 2 * NodeHistory.STEP_MS;
-        if (isInStep && glance.partitions() != null) {
-            rates(glance.counted(), sinceMs, sample);
-            sample.put(Measured.NODE, Measure.WRITE_MS, slowMs(glance.counted(), "TotalTimeMs", "Produce"));
-            sample.put(Measured.NODE, Measure.READ_MS, slowMs(glance.counted(), "LocalTimeMs", "FetchConsumer"));
+        if (isInStep && summary.partitions() != null) {
+            rates(summary.counted(), sinceMs, sample);
+            sample.put(Measured.NODE, Measure.WRITE_MS, slowMs(summary.counted(), "TotalTimeMs", "Produce"));
+            sample.put(Measured.NODE, Measure.READ_MS, slowMs(summary.counted(), "LocalTimeMs", "FetchConsumer"));
         }
-        before = glance.counted();
+        before = summary.counted();
         beforeMs = seen.atMs();
         seen.disks().stream().filter(each -> each.node() == node).mapToLong(Observation.DiskRoom::freeBytes).min()
                 .ifPresent(free -> sample.put(Measured.NODE, Measure.DISK_FREE, free));
@@ -81,19 +81,19 @@ final class Sampler {
 
     /// Returns the p99 latency in milliseconds since the previous sample; -1 if there was no request.
     private double slowMs(Readings now, String name, String request) {
-        Spread lately = spread(now, name, request).since(spread(before, name, request));
+        HistogramSnapshot lately = spread(now, name, request).since(spread(before, name, request));
         return lately.count() == 0 ? -1 : lately.quantile(0.99) / 1e6;
     }
 
-    private static Spread spread(Readings readings, String name, String request) {
-        return named(readings, name).get(List.of("request", request)) instanceof Reading.Values(Spread all)
-                ? all : Spread.NONE;
+    private static HistogramSnapshot spread(Readings readings, String name, String request) {
+        return named(readings, name).get(List.of("request", request)) instanceof Reading.Values(HistogramSnapshot all)
+                ? all : HistogramSnapshot.NONE;
     }
 
-    private static void groups(GroupSurvey.Fares groups, HistorySample to) {
+    private static void groups(GroupSurvey.AllGroupStats groups, HistorySample to) {
         long furthestMs = 0;
         boolean isWhole = groups.isWhole();
-        for (GroupSurvey.Fare each : groups.all()) {
+        for (GroupSurvey.GroupStats each : groups.all()) {
             Measured of = Measured.group(each.group());
             to.put(of, Measure.LAG, each.lag()).put(of, Measure.BEHIND_MS, each.behindMs())
                     .put(of, Measure.RECORDS_READ, each.readPerSecond());

@@ -12,8 +12,8 @@ import moldau.broker.share.QueueRoom.Shortage;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
 import moldau.state.share.QueueLimit;
-import moldau.status.GroupSurvey.Fare;
-import moldau.status.GroupSurvey.Fares;
+import moldau.status.GroupSurvey.AllGroupStats;
+import moldau.status.GroupSurvey.GroupStats;
 import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 
@@ -55,17 +55,18 @@ class WarningsTest {
     }
 
     private static Observation group(long atMs, long lag, long behindMs, long leftMs) {
-        return new Observation(atMs, 1, null, new Fares(List.of(new Fare("g", true, lag, 1, behindMs, leftMs)), true),
+        return new Observation(atMs, 1, null,
+                new AllGroupStats(List.of(new GroupStats("g", true, lag, 1, behindMs, leftMs)), true),
                 List.of(), Map.of(), List.of());
     }
 
     private static Observation missing(long atMs, int inCharge, int partitions) {
         return new Observation(atMs, inCharge, new MissingReplicas(partitions, 0, new TreeSet<>(List.of(3))),
-                Fares.NONE, List.of(), Map.of(), List.of());
+                AllGroupStats.NONE, List.of(), Map.of(), List.of());
     }
 
     private static Observation disk(long atMs, long freeBytes) {
-        return new Observation(atMs, 1, null, Fares.NONE, List.of(new DiskRoom(2, "/d", freeBytes, 500 * GB)),
+        return new Observation(atMs, 1, null, AllGroupStats.NONE, List.of(new DiskRoom(2, "/d", freeBytes, 500 * GB)),
                 Map.of(), List.of());
     }
 
@@ -91,8 +92,8 @@ class WarningsTest {
     void retentionIsToldHoursAheadAndWhatIsUnknownEndsNothing() {
         Watcher node = watcher(1);
         live(0, 2 * HOUR, at -> group(at, 5, 100 * HOUR + at, 7 * HOUR - at), node);
-        live(2 * HOUR, 3 * HOUR, at -> new Observation(at, 1, null, Fares.UNKNOWN, List.of(), Map.of(), List.of()),
-                node);
+        live(2 * HOUR, 3 * HOUR,
+                at -> new Observation(at, 1, null, AllGroupStats.UNKNOWN, List.of(), Map.of(), List.of()), node);
 
         assertEquals(List.of("61 1 begin retention-overtakes/g"), told);
         assertEquals(List.of(), node.warnings.holding());
@@ -147,7 +148,7 @@ class WarningsTest {
     void aQueueThatStaysAtALimitIsToldOnceForItsGroup() {
         var full = List.of(new Shortage("workers", "jobs-1", QueueLimit.MEMORY),
                 new Shortage("workers", "jobs-0", QueueLimit.MEMORY));
-        live(0, HOUR, at -> new Observation(at, 1, null, Fares.NONE, List.of(), Map.of(),
+        live(0, HOUR, at -> new Observation(at, 1, null, AllGroupStats.NONE, List.of(), Map.of(),
                 at == 0 || at >= 10 * MINUTE && at < 30 * MINUTE ? full : List.of()), watcher(2));
 
         assertEquals(List.of("11 2 begin queue-at-limit/2/workers", "34 2 end queue-at-limit/2/workers"), told);
@@ -157,7 +158,7 @@ class WarningsTest {
 
     @Test
     void aCertificateIsToldTwoWeeksAhead() {
-        live(0, HOUR, at -> new Observation(at, 1, null, Fares.NONE, List.of(),
+        live(0, HOUR, at -> new Observation(at, 1, null, AllGroupStats.NONE, List.of(),
                 Map.of("SSL", at < 30 * MINUTE ? (14 * 24 * HOUR + 10 * MINUTE - at) / 1_000 : 9_000_000),
                 List.of()), watcher(2));
 

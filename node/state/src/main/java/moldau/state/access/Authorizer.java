@@ -27,13 +27,13 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
     /// An arbitrary resource name, used to test whether a principal may access resources that have no ACL of their own.
     private static final String ANY_NAME = "hardcode";
 
-    public boolean allows(Whom whom, AclOperation operation, ResourceType type, String name) {
-        return decide(whom, operation, type, name).isAllowed();
+    public boolean allows(AclSubject subject, AclOperation operation, ResourceType type, String name) {
+        return decide(subject, operation, type, name).isAllowed();
     }
 
-    public Verdict decide(Whom whom, AclOperation operation, ResourceType type, String name) {
-        if (superUsers.contains(whom.principal())) return Verdict.SUPER;
-        var search = new Search(whom, operation);
+    public Verdict decide(AclSubject subject, AclOperation operation, ResourceType type, String name) {
+        if (superUsers.contains(subject.principal())) return Verdict.SUPER;
+        var search = new Search(subject, operation);
         acls.concerning(type, name, search::see);
         if (search.denying != null) return new Verdict(false, Verdict.Reason.RULE, search.denying);
         if (search.allowing != null) return new Verdict(true, Verdict.Reason.RULE, search.allowing);
@@ -41,14 +41,14 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
     }
 
     private static final class Search {
-        final Whom whom;
+        final AclSubject subject;
         final AclOperation operation;
         boolean sawAny;
         Acl allowing;
         Acl denying;
 
-        Search(Whom whom, AclOperation operation) {
-            this.whom = whom;
+        Search(AclSubject subject, AclOperation operation) {
+            this.subject = subject;
             this.operation = operation;
         }
 
@@ -56,7 +56,7 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
             sawAny = true;
             boolean denies = acl.permissionType() != AclPermission.ALLOW.code();
             if (denies ? denying != null : allowing != null) return;
-            if (!covers(AclOperation.of(acl.operation()), operation, denies) || !whom.isMeantBy(acl)) return;
+            if (!covers(AclOperation.of(acl.operation()), operation, denies) || !subject.matches(acl)) return;
             if (denies) denying = acl;
             else allowing = acl;
         }
@@ -79,12 +79,12 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
 
     /// Whether the operation is allowed on at least one resource of the type (KIP-679): some pattern is allowed, and
     /// not fully covered by a DENY.
-    public boolean allowsAny(Whom whom, AclOperation operation, ResourceType type) {
-        if (allows(whom, operation, type, ANY_NAME)) return true;
+    public boolean allowsAny(AclSubject subject, AclOperation operation, ResourceType type) {
+        if (allows(subject, operation, type, ANY_NAME)) return true;
         var allowed = new ArrayList<Acl>();
         var denied = new ArrayList<Acl>();
         acls.eachPattern((pattern, about) -> {
-            if (pattern.resourceType() == type.code()) sort(about, whom, operation, allowed, denied);
+            if (pattern.resourceType() == type.code()) sort(about, subject, operation, allowed, denied);
         });
         if (denied.stream().anyMatch(Authorizer::isAboutAll)) return false;
         if (allowed.stream().anyMatch(Authorizer::isAboutAll)) return true;
@@ -96,10 +96,10 @@ public record Authorizer(Acls acls, Set<String> superUsers, boolean isOpen) {
     }
 
     private static void sort(
-            List<Acl> acls, Whom whom, AclOperation operation, List<Acl> allowed, List<Acl> denied) {
+            List<Acl> acls, AclSubject subject, AclOperation operation, List<Acl> allowed, List<Acl> denied) {
         for (Acl acl : acls) {
             boolean fits = acl.operation() == operation.code() || acl.operation() == AclOperation.ALL.code();
-            if (!fits || !whom.isMeantBy(acl)) continue;
+            if (!fits || !subject.matches(acl)) continue;
             (acl.permissionType() == AclPermission.ALLOW.code() ? allowed : denied).add(acl);
         }
     }

@@ -22,7 +22,7 @@ public record UserGroups(Set<String> names, boolean areKnown) {
     }
 
     /// Whether the ACL is for one of these groups. `Group:*` is for the members of any group.
-    boolean areMeantBy(Acl acl) {
+    boolean match(Acl acl) {
         if (!acl.isForGroup()) return false;
         if (!areKnown) return acl.deniesGroup();
         if (names.isEmpty()) return false;

@@ -45,7 +45,7 @@ final class Suspects {
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final PeerHealthReports reports = new PeerHealthReports(this::isOut);
-    private final Handbacks handbacks = new Handbacks(this::mayLeadAgain);
+    private final PreferredElections preferredElections = new PreferredElections(this::mayLeadAgain);
     private final Leases leases;
     private IntPredicate isConnected = _ -> false;
 
@@ -64,7 +64,7 @@ final class Suspects {
         }
 
         /// Whether this broker's recent failover counts against the limit when another broker shows the symptom `next`.
-        boolean weighsOn(Symptom next, long nowMs) {
+        boolean countsTowardLimit(Symptom next, long nowMs) {
             boolean mayBeOverload = symptom != Symptom.DEAD && next != Symptom.DEAD
                     && (symptom != Symptom.SILENT || next != Symptom.SILENT);
             return mayBeOverload ? nowMs - outSinceMs < OVERLOAD_MS : isOut && nowMs - outSinceMs < AFTERMATH_MS;
@@ -107,12 +107,12 @@ final class Suspects {
 
     /// Returns the records of the periodic election of preferred leaders.
     List<MetadataRecord> electPreferred(Scene scene, long nowMs) {
-        return handbacks.elect(scene, broker -> wasSuspectLately(broker, nowMs), nowMs);
+        return preferredElections.elect(scene, broker -> wasSuspectLately(broker, nowMs), nowMs);
     }
 
-    /// As [Handbacks#deadlineMs].
+    /// As [PreferredElections#deadlineMs].
     long handbackDeadlineMs() {
-        return handbacks.deadlineMs();
+        return preferredElections.deadlineMs();
     }
 
     /// Handles a broker heartbeat, including its health observations, and evicts a broker that they show to have
@@ -146,8 +146,8 @@ final class Suspects {
         if (request.released().isEmpty()) return Decision.answer(answer);
         var eviction = evict(scene, sender, pinned, answer, nowMs);
         if (eviction != null) return eviction;
-        if (!handbacks.isAsking()) return Decision.answer(answer);
-        new Elections(scene, records).preferred(ledBy(sender).and(handbacks::isDue).without(pinned));
+        if (!preferredElections.isAsking()) return Decision.answer(answer);
+        new Elections(scene, records).preferred(ledBy(sender).and(preferredElections::isDue).without(pinned));
         return Decision.of(records, answer);
     }
 
@@ -155,8 +155,8 @@ final class Suspects {
     private List<Wanted> toHandOver(Scene scene, BrokerImage leader, BrokerHeartbeatRequest request, long nowMs) {
         if (request.pinnedTopics().isEmpty()) return List.of();
         boolean hasFailed = verdict(scene, leader, nowMs) != null;
-        if (!hasFailed && !handbacks.isAsking()) return List.of();
-        PartitionFilter wanted = !hasFailed ? handbacks::isDue
+        if (!hasFailed && !preferredElections.isAsking()) return List.of();
+        PartitionFilter wanted = !hasFailed ? preferredElections::isDue
                 : (topic, index) -> Spares.in(scene, topic, topic.partition(index), leader.id());
         // Topics that only other brokers have pinned are not requested, because this leader cannot know whether they
         // get writes with `acks=0`.
@@ -183,7 +183,7 @@ final class Suspects {
     private Evidence verdict(Scene scene, BrokerImage broker, long nowMs) {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
         Evidence evidence = reports.against(broker, scene.image(), nowMs);
-        if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
+        if (evidence == null || exceedsFailoverLimit(broker, evidence, scene.image(), nowMs)) return null;
         // A healthy leader also reports itself as slow if its followers have died, and they must not get its
         // partitions.
         boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER
@@ -240,12 +240,13 @@ final class Suspects {
 
     /// Whether suspecting this broker would exceed the [FailoverLimit], which points to an overload. An overload
     /// closes no listener, so brokers that are merely late do not block the failover of a dead one.
-    private boolean isWave(BrokerImage accused, Evidence evidence, ClusterImage image, long nowMs) {
+    private boolean exceedsFailoverLimit(BrokerImage accused, Evidence evidence, ClusterImage image, long nowMs) {
         var ill = new ArrayList<>(List.of(accused));
         int serving = 0;
         for (var entry : image.brokers()) {
             BrokerImage each = entry.getValue();
-            boolean isRecent = suspects.get(each.id()) instanceof Suspect it && it.weighsOn(evidence.symptom(), nowMs);
+            boolean isRecent = suspects.get(each.id()) instanceof Suspect it
+                    && it.countsTowardLimit(evidence.symptom(), nowMs);
             if (each.fenced() && !isRecent) continue;
             serving++;
             if (each == accused || !each.hasFastFailover()) continue;

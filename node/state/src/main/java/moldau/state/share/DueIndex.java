@@ -12,7 +12,7 @@ final class DueIndex {
     /// One more range is allowed for so many unfinished records.
     private static final int RECORDS_PER_RANGE = 64;
 
-    private final Steps dueMs = new Steps(Machine.NEVER);
+    private final StepFunction dueMs = new StepFunction(Machine.NEVER);
 
     /// Of the records from `from` to before `to`, none is due before `earliestMs`.
     void set(long from, long to, long earliestMs) {

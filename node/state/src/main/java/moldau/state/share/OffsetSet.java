@@ -33,14 +33,14 @@ public final class OffsetSet {
 
     /// From the number of a word to its bits.
     @NotReplayed("Its arrays have spare room.")
-    private final Steps words;
+    private final StepFunction words;
     private long count;
 
     OffsetSet() {
-        this(new Steps(0), 0);
+        this(new StepFunction(0), 0);
     }
 
-    private OffsetSet(Steps words, long count) {
+    private OffsetSet(StepFunction words, long count) {
         this.words = words;
         this.count = count;
     }
@@ -201,7 +201,7 @@ public final class OffsetSet {
 
     /// @throws Malformed if `bytes` are not the stored form of a set
     public static OffsetSet of(byte[] bytes) {
-        var words = new Steps(0);
+        var words = new StepFunction(0);
         long word = 0;
         for (var in = new WireReader(ByteBuffer.wrap(bytes)); in.remaining() > 0; ) {
             long entry = in.uvarlong();

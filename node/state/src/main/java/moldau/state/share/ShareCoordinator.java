@@ -79,28 +79,30 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         wallAheadMs = wallMs - nowMs;
     }
 
-    public Decision<ShareStateRecord, StateAnswer> ask(StateQuestion question, long nowMs) {
+    public Decision<ShareStateRecord, ShareStateResult> ask(ShareStateRequest question, long nowMs) {
         SharePartitionKey key = question.key();
         if (key.group().isEmpty() || key.partition() < 0) {
             return refuse(Errors.INVALID_REQUEST,
                     "A share partition needs a group id and a non-negative partition number.");
         }
-        if (!(question instanceof StateQuestion.Delete) && key.partition() >= partitions.of(key.topicId())) {
+        if (!(question instanceof ShareStateRequest.Delete) && key.partition() >= partitions.of(key.topicId())) {
             return refuse(Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
         }
         Kept known = kept.get(key);
         long wallMs = nowMs + wallAheadMs;
         return switch (question) {
-            case StateQuestion.Initialize it -> initialize(it, known, wallMs);
-            case StateQuestion.Summarize _ -> Decision.answer(known == null ? StateAnswer.DONE : responseOf(known.now));
-            case StateQuestion.Delete _ ->
-                    Decision.of(known == null ? List.of() : List.of(new Tombstone(key)), StateAnswer.DONE);
-            case StateQuestion.Read it -> read(it, known, wallMs);
-            case StateQuestion.Write it -> write(it, known, wallMs);
+            case ShareStateRequest.Initialize it -> initialize(it, known, wallMs);
+            case ShareStateRequest.Summarize _ ->
+                    Decision.answer(known == null ? ShareStateResult.DONE : responseOf(known.now));
+            case ShareStateRequest.Delete _ ->
+                    Decision.of(known == null ? List.of() : List.of(new Tombstone(key)), ShareStateResult.DONE);
+            case ShareStateRequest.Read it -> read(it, known, wallMs);
+            case ShareStateRequest.Write it -> write(it, known, wallMs);
         };
     }
 
-    private Decision<ShareStateRecord, StateAnswer> initialize(StateQuestion.Initialize asked, Kept known, long wall) {
+    private Decision<ShareStateRecord, ShareStateResult> initialize(
+            ShareStateRequest.Initialize asked, Kept known, long wall) {
         if (asked.stateEpoch() < 0 || asked.start() < ShareProgress.UNKNOWN) {
             return refuse(Errors.INVALID_REQUEST, "Neither a state epoch nor a start offset can be negative.");
         }
@@ -108,15 +110,15 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         if (before != null && asked.stateEpoch() < before.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
         // A retried initialization must not erase the start offset that the group has chosen since.
         if (before != null && asked.stateEpoch() == before.stateEpoch() && asked.start() == ShareProgress.UNKNOWN) {
-            return Decision.answer(StateAnswer.DONE);
+            return Decision.answer(ShareStateResult.DONE);
         }
         return Decision.of(List.of(new Snapshot(asked.key(), before == null ? 0 : before.snapshotEpoch() + 1,
                 asked.stateEpoch(), before == null ? UNREAD : before.leaderEpoch(),
-                asked.progress().stored(stateBytesMax(asked.key())), wall, wall)), StateAnswer.DONE);
+                asked.progress().stored(stateBytesMax(asked.key())), wall, wall)), ShareStateResult.DONE);
     }
 
-    private Decision<ShareStateRecord, StateAnswer> read(StateQuestion.Read asked, Kept known, long wallMs) {
-        StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
+    private Decision<ShareStateRecord, ShareStateResult> read(ShareStateRequest.Read asked, Kept known, long wallMs) {
+        ShareStateResult refusal = checkLeader(known, asked.leaderEpoch());
         if (refusal != null) return Decision.answer(refusal);
         if (asked.leaderEpoch() == known.now.leaderEpoch()) return Decision.answer(responseOf(known.now));
         ShareProgress stored = known.now.progress();
@@ -124,8 +126,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         return Decision.of(List.of(change(known, asked.leaderEpoch(), same, wallMs)), responseOf(known.now));
     }
 
-    private Decision<ShareStateRecord, StateAnswer> write(StateQuestion.Write asked, Kept known, long wallMs) {
-        StateAnswer refusal = checkLeader(known, asked.leaderEpoch());
+    private Decision<ShareStateRecord, ShareStateResult> write(ShareStateRequest.Write asked, Kept known, long wallMs) {
+        ShareStateResult refusal = checkLeader(known, asked.leaderEpoch());
         if (refusal != null) return Decision.answer(refusal);
         if (asked.stateEpoch() < 0) return refuse(Errors.INVALID_REQUEST, "A state epoch cannot be negative.");
         // A recreated group restarts its epochs. A leader that has not read the new state would write that of the old
@@ -133,17 +135,20 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         boolean hasRead = asked.leaderEpoch() <= known.now.leaderEpoch();
         if (!hasRead || asked.stateEpoch() < known.now.stateEpoch()) return refuse(Errors.FENCED_STATE_EPOCH, null);
         return Decision.of(List.of(change(known, asked.leaderEpoch(), asked.change(), wallMs)),
-                StateAnswer.DONE.withRoomBytes(roomBytes(asked.key())));
+                ShareStateResult.DONE.withRoomBytes(roomBytes(asked.key())));
     }
 
     /// @return null if that leader may go on
-    private static StateAnswer checkLeader(Kept known, int leaderEpoch) {
-        if (leaderEpoch < 0) return StateAnswer.refusal(Errors.INVALID_REQUEST, "A leader epoch cannot be negative.");
+    private static ShareStateResult checkLeader(Kept known, int leaderEpoch) {
+        if (leaderEpoch < 0) {
+            return ShareStateResult.refusal(Errors.INVALID_REQUEST, "A leader epoch cannot be negative.");
+        }
         if (known == null) {
-            return StateAnswer.refusal(Errors.INVALID_REQUEST,
+            return ShareStateResult.refusal(Errors.INVALID_REQUEST,
                     "The share partition is not initialized: a member has to subscribe to its topic first.");
         }
-        return leaderEpoch < known.now.leaderEpoch() ? StateAnswer.refusal(Errors.FENCED_LEADER_EPOCH, null) : null;
+        return leaderEpoch < known.now.leaderEpoch() ? ShareStateResult.refusal(Errors.FENCED_LEADER_EPOCH, null)
+                : null;
     }
 
     private ShareStateRecord change(Kept known, int leaderEpoch, ShareProgress change, long wallMs) {
@@ -174,8 +179,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         return Math.max(1, stateBytesMax(key) * BITMAP_PERCENT / 100);
     }
 
-    private StateAnswer responseOf(Snapshot now) {
-        return new StateAnswer(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress(),
+    private ShareStateResult responseOf(Snapshot now) {
+        return new ShareStateResult(Errors.NONE, null, now.stateEpoch(), Math.max(0, now.leaderEpoch()), now.progress(),
                 roomBytes(now.key()));
     }
 
@@ -184,8 +189,8 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         return heapBytes;
     }
 
-    private static Decision<ShareStateRecord, StateAnswer> refuse(short error, String why) {
-        return Decision.answer(StateAnswer.refusal(error, why));
+    private static Decision<ShareStateRecord, ShareStateResult> refuse(short error, String why) {
+        return Decision.answer(ShareStateResult.refusal(error, why));
     }
 
     /// The first offset of the log that a replay needs.

@@ -74,7 +74,7 @@ public final class SharePartition {
     /// The number of state writes that must complete before delivery resumes, after records with unknown keys were
     /// finished.
     private int writesAwaited;
-    /// The size to which the bitmap of finished records may grow; see [StateAnswer#roomBytes].
+    /// The size to which the bitmap of finished records may grow; see [ShareStateResult#roomBytes].
     @NotReplayed("A new leader finds its limits again.")
     private int roomBytes;
     @NotReplayed("A new leader finds its limits again.")
@@ -89,7 +89,7 @@ public final class SharePartition {
     public record Delay(StateBatch records, long dueMs) {}
 
     /// @param stored with a start that is known
-    /// @param roomBytes see [StateAnswer#roomBytes]
+    /// @param roomBytes see [ShareStateResult#roomBytes]
     public SharePartition(ShareProgress stored, int roomBytes, QueueMemory.Account memory) {
         assert stored.start() >= 0 : stored;
         ShareProgress known = ShareProgress.NONE.with(stored).withFinishedInBitmap();
@@ -520,7 +520,9 @@ public final class SharePartition {
 
     /// What has changed since the last call. The next call comes after [#written].
     public ShareProgress takeChange() {
-        if (scheduling.holdsBack() && roomBytes == StateAnswer.NO_BITMAPS) changes.replaceAll(StateBatch::joinable);
+        if (scheduling.holdsBack() && roomBytes == ShareStateResult.NO_BITMAPS) {
+            changes.replaceAll(StateBatch::joinable);
+        }
         var change = new ShareProgress(
                 start, Math.clamp(finished.count(), 0, Integer.MAX_VALUE), StateBatch.merged(changes, start));
         changes = new ArrayList<>();
@@ -532,7 +534,7 @@ public final class SharePartition {
 
     /// The share coordinator has stored the last change, so its released records and its finished keys are free.
     ///
-    /// @param room see [StateAnswer#roomBytes]
+    /// @param room see [ShareStateResult#roomBytes]
     public void written(int room) {
         isWriting = false;
         writesDone++;

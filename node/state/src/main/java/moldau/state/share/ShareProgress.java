@@ -36,9 +36,9 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
 
     /// Whether a share coordinator could store more ranges of finished records than these.
     ///
-    /// @param roomBytes see [StateAnswer#roomBytes]
+    /// @param roomBytes see [ShareStateResult#roomBytes]
     static boolean hasRoom(OffsetSet finished, int roomBytes) {
-        if (roomBytes != StateAnswer.NO_BITMAPS) return finished.storedBytes() < roomBytes;
+        if (roomBytes != ShareStateResult.NO_BITMAPS) return finished.storedBytes() < roomBytes;
         return finished.count() < BATCHES_STORED_MAX || finished.rangeCount() < BATCHES_STORED_MAX;
     }
 
@@ -86,7 +86,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     /// reads, and the bitmap is there only if the batches cannot say all.
     ///
     /// What does not fit into `bytesMax` is left out, and would be delivered again. Leaders keep within
-    /// [StateAnswer#roomBytes], so this happens only after the largest size of a record has been lowered.
+    /// [ShareStateResult#roomBytes], so this happens only after the largest size of a record has been lowered.
     public ShareProgress stored(int bytesMax) {
         ShareProgress stored = fitted(bytesMax);
         // If space is short, drop the release times: a backoff that ends early does less harm than forgetting a

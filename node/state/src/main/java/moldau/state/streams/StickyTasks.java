@@ -51,7 +51,7 @@ public final class StickyTasks {
         }
 
         /// Ranks how much of a task's state this member has. A higher value means less to restore.
-        long familiarity(GroupTask task) {
+        long stateRank(GroupTask task) {
             return ran(task) ? Long.MAX_VALUE
                     : candidate.before.standby().contains(task) ? Long.MAX_VALUE - 1
                     : candidate.offsets.getOrDefault(task, 0L);
@@ -116,8 +116,8 @@ public final class StickyTasks {
         var room = new Room(tasks.size());
         var open = new ArrayList<>(tasks);
         open.sort(ACROSS);
-        open.removeIf(task -> run(room, task, familiar(task, place -> place.ran(task) && room.isLeft(place))));
-        open.removeIf(task -> run(room, task, familiar(task, room::isLeft)));
+        open.removeIf(task -> run(room, task, withMostState(task, place -> place.ran(task) && room.isLeft(place))));
+        open.removeIf(task -> run(room, task, withMostState(task, room::isLeft)));
         open.sort(null);
         for (GroupTask each : open) run(room, each, lightest(room::isLeft));
     }
@@ -126,7 +126,7 @@ public final class StickyTasks {
         var room = new Room(total);
         open.sort(ACROSS.reversed());
         open.removeIf(task -> copy(room, task,
-                familiar(task, place -> room.isLeft(place) && !place.host.tasks.contains(task))));
+                withMostState(task, place -> room.isLeft(place) && !place.host.tasks.contains(task))));
         for (GroupTask each : open) copy(room, each, lightest(place -> !place.host.tasks.contains(each)));
     }
 
@@ -141,9 +141,9 @@ public final class StickyTasks {
     }
 
     /// Who has most of the task's state; null if nobody who may take it has any.
-    private Place familiar(GroupTask task, Predicate<Place> may) {
+    private Place withMostState(GroupTask task, Predicate<Place> may) {
         return acquainted.getOrDefault(task, List.of()).stream().filter(may)
-                .min(Comparator.<Place>comparingLong(each -> each.familiarity(task)).reversed().thenComparing(LIGHTEST))
+                .min(Comparator.<Place>comparingLong(each -> each.stateRank(task)).reversed().thenComparing(LIGHTEST))
                 .orElse(null);
     }
 

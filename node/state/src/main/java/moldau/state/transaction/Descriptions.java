@@ -14,9 +14,9 @@ import moldau.wire.record.TransactionLogValue;
 
 /// ListTransactions and DescribeTransactions (KIP-664).
 final class Descriptions {
-    private final Ids ids;
+    private final TransactionalIds ids;
 
-    Descriptions(Ids ids) {
+    Descriptions(TransactionalIds ids) {
         this.ids = ids;
     }
 
@@ -28,7 +28,7 @@ final class Descriptions {
         List<TransactionLogValue.TopicPartitions> participants =
                 value.transactionPartitions() == null ? List.of() : value.transactionPartitions();
         return answer
-                .withTransactionState(Ids.state(value).toString())
+                .withTransactionState(TransactionalIds.state(value).toString())
                 .withTransactionTimeoutMs(value.transactionTimeoutMs())
                 .withTransactionStartTimeMs(value.transactionStartTimestampMs())
                 .withProducerId(value.producerId())
@@ -53,7 +53,7 @@ final class Descriptions {
         Pattern pattern = byPattern ? Pattern.compile(regex) : null;
         var found = new ArrayList<ListTransactionsResponse.Transaction>();
         ids.all().forEach((id, value) -> {
-            TransactionState state = Ids.state(value);
+            TransactionState state = TransactionalIds.state(value);
             boolean wanted = state != TransactionState.DEAD
                     && (request.stateFilters().isEmpty() || states.contains(state))
                     && (request.producerIdFilters().isEmpty()

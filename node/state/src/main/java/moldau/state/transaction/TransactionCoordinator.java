@@ -28,10 +28,10 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
     public static final short EPOCH_FOR_EACH = 2;
 
     private final TransactionLimits limits;
-    private final Ids ids = new Ids();
-    private final Instances instances;
-    private final Joins joins;
-    private final Endings endings;
+    private final TransactionalIds ids = new TransactionalIds();
+    private final InitProducerIdHandler instances;
+    private final AddPartitionsHandler joins;
+    private final EndTxnHandler endTxn;
     private final Descriptions descriptions;
 
     @NotReplayed("Only a leader is active.")
@@ -47,9 +47,9 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
 
     public TransactionCoordinator(TransactionLimits limits) {
         this.limits = limits;
-        instances = new Instances(ids, limits);
-        joins = new Joins(ids);
-        endings = new Endings(ids);
+        instances = new InitProducerIdHandler(ids, limits);
+        joins = new AddPartitionsHandler(ids);
+        endTxn = new EndTxnHandler(ids);
         descriptions = new Descriptions(ids);
     }
 
@@ -66,7 +66,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
 
     /// As [#needsProducerId], for EndTxn.
     public boolean needsNextProducerId(String transactionalId) {
-        return endings.needsProducerId(transactionalId);
+        return endTxn.needsProducerId(transactionalId);
     }
 
     /// @param freshId a producer id nobody has had; -1 if none is needed
@@ -83,7 +83,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
 
     /// @param freshId as in [#initProducerId]
     public Decision<TransactionRecord, EndTxnResponse> end(EndTxnRequest request, int version, long freshId) {
-        return endings.end(request, version, freshId, wallMs);
+        return endTxn.end(request, version, freshId, wallMs);
     }
 
     /// The transactions that are decided and not complete, oldest first.
@@ -98,7 +98,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         TransactionLogValue value = ids.get(transaction.transactionalId());
         if (value != transaction.value()) return Decision.answer(false);
         return Decision.of(List.of(new TransactionRecord(
-                transaction.transactionalId(), Endings.completed(value, wallMs))), true);
+                transaction.transactionalId(), EndTxnHandler.completed(value, wallMs))), true);
     }
 
     public Decision<TransactionRecord, DescribeTransactionsResponse.Transaction> describe(String transactionalId) {
@@ -146,10 +146,10 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
     private void abortTimedOut(List<TransactionRecord> records) {
         for (Map.Entry<String, TransactionLogValue> each : ids.all().entrySet()) {
             TransactionLogValue value = each.getValue();
-            boolean over = Ids.state(value) == TransactionState.ONGOING
+            boolean over = TransactionalIds.state(value) == TransactionState.ONGOING
                     && value.transactionStartTimestampMs() + value.transactionTimeoutMs() < wallMs;
             if (!over) continue;
-            records.add(new TransactionRecord(each.getKey(), Endings.fenced(value, wallMs)));
+            records.add(new TransactionRecord(each.getKey(), EndTxnHandler.fenced(value, wallMs)));
             if (records.size() >= TransactionLimits.RECORDS_MAX) return;
         }
     }
@@ -158,7 +158,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         for (Map.Entry<String, TransactionLogValue> each : ids.all().entrySet()) {
             if (records.size() >= TransactionLimits.RECORDS_MAX) return;
             TransactionLogValue value = each.getValue();
-            TransactionState state = Ids.state(value);
+            TransactionState state = TransactionalIds.state(value);
             boolean idle = state != TransactionState.ONGOING && !state.isPrepared()
                     && value.transactionLastUpdateTimestampMs() + limits.idExpirationMs() <= wallMs;
             if (idle) records.add(new TransactionRecord(each.getKey(), null));
@@ -175,7 +175,9 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         ids.all().forEach((id, value) -> {
             if (value.producerId() < 0 || value.producerEpoch() < 0) throw new AssertionError(id + ": " + value);
             boolean prepared = ids.prepared().stream().anyMatch(each -> each.value() == value);
-            if (prepared != Ids.state(value).isPrepared()) throw new AssertionError(id + " would hang: " + value);
+            if (prepared != TransactionalIds.state(value).isPrepared()) {
+                throw new AssertionError(id + " would hang: " + value);
+            }
         });
     }
 }

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
 import moldau.state.access.UserGroups;
-import moldau.state.access.Whom;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
@@ -128,7 +128,8 @@ final class GroupAclsTest {
 
     private boolean reads(String user, UserGroups groups) {
         return new Authorizer(stage.image().acls(), Set.of(), false)
-                .allows(new Whom("User:" + user, "10.0.0.1", groups), AclOperation.READ, ResourceType.TOPIC, "orders");
+                .allows(new AclSubject("User:" + user, "10.0.0.1", groups), AclOperation.READ, ResourceType.TOPIC,
+                        "orders");
     }
 
     private short registerBroker(int id, short level) {

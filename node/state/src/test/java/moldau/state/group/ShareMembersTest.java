@@ -13,8 +13,8 @@ import moldau.state.group.common.Caller;
 import moldau.state.group.share.ShareErrands;
 import moldau.state.group.share.ShareOffsets;
 import moldau.state.group.share.SimpleAssignor;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
@@ -36,7 +36,7 @@ final class ShareMembersTest {
         assertEquals(List.of(-1L, -1L, -1L), starts(joined));
         assertEquals(List.of(), beat("m1", 2).questions());
 
-        done(joined, StateAnswer.DONE);
+        done(joined, ShareStateResult.DONE);
         stage.restart();
         var assigned = beat("m1", 2).answer();
         assertEquals(3, assigned.memberEpoch());
@@ -47,10 +47,10 @@ final class ShareMembersTest {
 
     @Test
     void whatFailedIsAskedAgainAndAnAddedPartitionBeginsAtItsFirstRecord() {
-        done(beat("m1", 0, "bills"), StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+        done(beat("m1", 0, "bills"), ShareStateResult.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
         var again = beat("m1", 2);
         assertEquals(List.of(-1L, -1L), starts(again));
-        done(again, StateAnswer.DONE);
+        done(again, ShareStateResult.DONE);
 
         stage.topics.put("bills", 3);
         stage.coordinator.topicsChanged(Set.of("bills"), false);
@@ -65,7 +65,7 @@ final class ShareMembersTest {
 
         var waiting = beat("m1", 2);
         assertEquals(2, waiting.answer().memberEpoch());
-        done(waiting, StateAnswer.DONE);
+        done(waiting, ShareStateResult.DONE);
 
         var assigned = beat("m1", 2).answer();
         assertEquals(3, assigned.memberEpoch());
@@ -74,7 +74,7 @@ final class ShareMembersTest {
 
     @Test
     void aSilentMemberIsTakenOutAndTheGroupStays() {
-        done(beat("m1", 0, "bills"), StateAnswer.DONE);
+        done(beat("m1", 0, "bills"), ShareStateResult.DONE);
         stage.pass(stage.limits.retentionCheckMs() + 1);
         assertEquals(Errors.UNKNOWN_MEMBER_ID, beat("m1", 2).answer().errorCode());
     }
@@ -104,12 +104,12 @@ final class ShareMembersTest {
                 _ -> stage.coordinator.shareGroupHeartbeat(caller, request)).answer();
     }
 
-    private void done(ShareErrands<?> errands, StateAnswer answer) {
-        stage.<ShareOffsets.Leave>ask(_ -> stage.coordinator.shareOffsets()
+    private void done(ShareErrands<?> errands, ShareStateResult answer) {
+        stage.<ShareOffsets.Permission>ask(_ -> stage.coordinator.shareOffsets()
                 .stateRequestsDone("g", errands.questions(), Collections.nCopies(errands.questions().size(), answer)));
     }
 
     private static List<Long> starts(ShareErrands<?> errands) {
-        return errands.questions().stream().map(it -> ((StateQuestion.Initialize) it).start()).toList();
+        return errands.questions().stream().map(it -> ((ShareStateRequest.Initialize) it).start()).toList();
     }
 }

@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.Set;
 import moldau.base.sim.Choices;
 import moldau.state.group.streams.StreamsLimits;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
-import moldau.state.streams.TaskStanding;
 import org.junit.jupiter.api.Test;
 
 /// Threads come, go, die and are slow, answers are lost, the coordinator restarts and topics grow: no task ever has
@@ -89,7 +89,7 @@ class StreamsGroupSimulationTest {
         private void leave(StreamsThread one) {
             boolean isBack = one.introduction.instanceId() != null && random.nextBoolean();
             one.send(one.request().withTopology(null).withMemberEpoch(isBack
-                    ? TaskStanding.IS_AWAY : TaskStanding.LEAVES));
+                    ? CurrentTasks.IS_AWAY : CurrentTasks.LEAVES));
             threads.remove(one);
         }
 

@@ -3,9 +3,9 @@ package moldau.state.group;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
@@ -138,11 +138,11 @@ class StreamsGroupTest {
         Set<GroupTask> task = Set.of(new GroupTask("1", 0));
         var copy = new TaskRoles(Set.of(), task, Set.of());
         var runs = new TaskRoles(task, Set.of(), Set.of());
-        var free = new TaskStanding.Others(Set.of(), Set.of());
-        TaskStanding waiting = TaskStanding.NEW.towards(copy, 2, TaskRoles.NONE, free)
-                .towards(runs, 3, copy, new TaskStanding.Others(task, Set.of()));
+        var free = new CurrentTasks.Others(Set.of(), Set.of());
+        CurrentTasks waiting = CurrentTasks.NEW.towards(copy, 2, TaskRoles.NONE, free)
+                .towards(runs, 3, copy, new CurrentTasks.Others(task, Set.of()));
         assertEquals(copy, waiting.assigned());
-        TaskStanding running = waiting.towards(runs, 3, copy, free);
+        CurrentTasks running = waiting.towards(runs, 3, copy, free);
         assertEquals(runs, running.assigned());
         assertEquals(copy, running.towards(copy, 4, runs, free).assigned());
     }

@@ -20,11 +20,11 @@ final class ShareCoordinatorTest {
         makeAgainBehind(0);
 
         assertEquals(Errors.FENCED_STATE_EPOCH, write(0, 9));
-        StateAnswer summary = ask(new StateQuestion.Summarize(KEY));
+        ShareStateResult summary = ask(new ShareStateRequest.Summarize(KEY));
         assertEquals(ShareProgress.UNKNOWN, summary.progress().start());
         assertEquals(0, summary.leaderEpoch());
 
-        ask(new StateQuestion.Read(KEY, 0));
+        ask(new ShareStateRequest.Read(KEY, 0));
         assertEquals(Errors.NONE, write(0, 1));
     }
 
@@ -32,24 +32,24 @@ final class ShareCoordinatorTest {
     void theReadOfAnEarlierLeaderDoesNotCountForIt() {
         makeAgainBehind(6);
 
-        ask(new StateQuestion.Read(KEY, 5));
+        ask(new ShareStateRequest.Read(KEY, 5));
 
         assertEquals(Errors.FENCED_STATE_EPOCH, write(6, 9));
     }
 
     private void makeAgainBehind(int leaderEpoch) {
-        ask(new StateQuestion.Initialize(KEY, STATE_EPOCH, ShareProgress.UNKNOWN));
-        ask(new StateQuestion.Read(KEY, leaderEpoch));
+        ask(new ShareStateRequest.Initialize(KEY, STATE_EPOCH, ShareProgress.UNKNOWN));
+        ask(new ShareStateRequest.Read(KEY, leaderEpoch));
         assertEquals(Errors.NONE, write(leaderEpoch, 7));
-        ask(new StateQuestion.Delete(KEY));
-        ask(new StateQuestion.Initialize(KEY, STATE_EPOCH, ShareProgress.UNKNOWN));
+        ask(new ShareStateRequest.Delete(KEY));
+        ask(new ShareStateRequest.Initialize(KEY, STATE_EPOCH, ShareProgress.UNKNOWN));
     }
 
     private short write(int leaderEpoch, long start) {
-        return ask(new StateQuestion.Write(KEY, STATE_EPOCH, leaderEpoch, ShareProgress.startingAt(start))).error();
+        return ask(new ShareStateRequest.Write(KEY, STATE_EPOCH, leaderEpoch, ShareProgress.startingAt(start))).error();
     }
 
-    private StateAnswer ask(StateQuestion question) {
+    private ShareStateResult ask(ShareStateRequest question) {
         var decision = coordinator.ask(question, 0);
         for (ShareStateRecord each : decision.records()) coordinator.apply(each, end++);
         return decision.answer();

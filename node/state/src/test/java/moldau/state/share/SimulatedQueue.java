@@ -63,7 +63,7 @@ final class SimulatedQueue {
     }
 
     private void initialize() {
-        states.ask(new StateQuestion.Initialize(key, 2, ShareProgress.UNKNOWN), answer -> {
+        states.ask(new ShareStateRequest.Initialize(key, 2, ShareProgress.UNKNOWN), answer -> {
             if (answer.isRefusal()) initialize();
             else leader = new Leader(0);
         });
@@ -146,7 +146,7 @@ final class SimulatedQueue {
 
         Leader(int epoch) {
             this.epoch = epoch;
-            states.ask(new StateQuestion.Read(key, epoch), stored -> {
+            states.ask(new ShareStateRequest.Read(key, epoch), stored -> {
                 hasEnded = stored.isRefusal();
                 if (hasEnded) return;
                 if (stored.progress().start() >= 0) {
@@ -155,14 +155,14 @@ final class SimulatedQueue {
                 }
                 // The group begins at the latest offset.
                 ShareProgress first = ShareProgress.startingAt(end);
-                states.ask(new StateQuestion.Write(key, 2, epoch, first), written -> {
+                states.ask(new ShareStateRequest.Write(key, 2, epoch, first), written -> {
                     hasEnded = written.isRefusal();
                     if (!hasEnded) machine = new SharePartition(first, room(written), memory.open());
                 });
             });
         }
 
-        private int room(StateAnswer answer) {
+        private int room(ShareStateResult answer) {
             return isShortOfRoom ? 1 : answer.roomBytes();
         }
 
@@ -251,10 +251,10 @@ final class SimulatedQueue {
             isWriting = true;
             List<Long> waiting = accepted;
             accepted = new ArrayList<>();
-            write(new StateQuestion.Write(key, 2, epoch, machine.takeChange()), waiting);
+            write(new ShareStateRequest.Write(key, 2, epoch, machine.takeChange()), waiting);
         }
 
-        private void write(StateQuestion.Write question, List<Long> waiting) {
+        private void write(ShareStateRequest.Write question, List<Long> waiting) {
             states.ask(question, written -> {
                 if (written.isRefusal() && random.nextInt(4) > 0) {
                     write(question, waiting);

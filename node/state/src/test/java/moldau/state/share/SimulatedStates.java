@@ -31,8 +31,8 @@ final class SimulatedStates {
     }
 
     /// @param answer is called once, with a refusal if something was lost
-    void ask(StateQuestion question, Consumer<StateAnswer> answer) {
-        Runnable lost = () -> answer.accept(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
+    void ask(ShareStateRequest question, Consumer<ShareStateResult> answer) {
+        Runnable lost = () -> answer.accept(ShareStateResult.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
         if (fails(8)) (random.nextBoolean() ? network : stragglers).add(() -> arrive(question, _ -> {}));
         if (fails(12)) network.add(lost);
         else network.add(() -> arrive(question, it -> network.add(fails(12) ? lost : () -> answer.accept(it))));
@@ -42,16 +42,16 @@ final class SimulatedStates {
         return !isHealthy && random.nextInt(oneIn) == 0;
     }
 
-    private void arrive(StateQuestion question, Consumer<StateAnswer> answer) {
-        runtime.ask(nowMs, new Reply<StateAnswer>() {
+    private void arrive(ShareStateRequest question, Consumer<ShareStateResult> answer) {
+        runtime.ask(nowMs, new Reply<ShareStateResult>() {
             @Override
-            public void answer(StateAnswer it) {
+            public void answer(ShareStateResult it) {
                 answer.accept(it);
             }
 
             @Override
             public void refused(Refusal why) {
-                answer.accept(StateAnswer.refusal(Errors.NOT_COORDINATOR, null));
+                answer.accept(ShareStateResult.refusal(Errors.NOT_COORDINATOR, null));
             }
         }, _ -> machine.ask(question, nowMs));
     }
@@ -90,6 +90,6 @@ final class SimulatedStates {
     }
 
     ShareProgress stored(SharePartitionKey key) {
-        return machine.ask(new StateQuestion.Summarize(key), nowMs).answer().progress();
+        return machine.ask(new ShareStateRequest.Summarize(key), nowMs).answer().progress();
     }
 }

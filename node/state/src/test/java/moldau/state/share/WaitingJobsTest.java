@@ -129,7 +129,7 @@ final class WaitingJobsTest {
     void aCoordinatorWithoutBitmapsGetsFinishedJobsInOneState() {
         WorkedQueue queue = queue(DELAYED, 3);
         queue.dueMs = at -> at == 0 ? DAY_MS : 0;
-        queue.leader.written(StateAnswer.NO_BITMAPS);
+        queue.leader.written(ShareStateResult.NO_BITMAPS);
         queue.fetch();
         queue.say(List.of(new StateBatch(1, 1, DeliveryState.ACQUIRED, 1)), Kind.ACCEPT);
         queue.say(List.of(new StateBatch(2, 2, DeliveryState.ACQUIRED, 1)), Kind.REJECT);

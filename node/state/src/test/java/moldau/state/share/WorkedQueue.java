@@ -51,7 +51,7 @@ final class WorkedQueue {
     WorkedQueue(Scheduling scheduling, QueueMemory memory) {
         this.rules = new DeliveryRules(30_000, 5, 2_000, true, false, scheduling);
         this.account = memory.open();
-        ask(new StateQuestion.Initialize(KEY, 1, 0));
+        ask(new ShareStateRequest.Initialize(KEY, 1, 0));
         restart();
     }
 
@@ -63,11 +63,11 @@ final class WorkedQueue {
     void restart() {
         coordinator = coordinator();
         for (int at = 0; at < stateLog.size(); at++) coordinator.apply(stateLog.get(at), at);
-        StateAnswer stored = ask(new StateQuestion.Read(KEY, epoch += 1));
+        ShareStateResult stored = ask(new ShareStateRequest.Read(KEY, epoch += 1));
         leader = new SharePartition(stored.progress(), stored.roomBytes(), account);
     }
 
-    private StateAnswer ask(StateQuestion question) {
+    private ShareStateResult ask(ShareStateRequest question) {
         var decision = coordinator.ask(question, nowMs);
         for (ShareStateRecord each : decision.records()) {
             var key = new WireWriter().begin();
@@ -81,11 +81,11 @@ final class WorkedQueue {
         }
         assertEquals(Errors.NONE, decision.answer().error());
         return decision.answer().withRoomBytes(
-                isCoordinatorWithoutBitmaps ? StateAnswer.NO_BITMAPS : decision.answer().roomBytes());
+                isCoordinatorWithoutBitmaps ? ShareStateResult.NO_BITMAPS : decision.answer().roomBytes());
     }
 
     ShareProgress stored() {
-        return ask(new StateQuestion.Summarize(KEY)).progress();
+        return ask(new ShareStateRequest.Summarize(KEY)).progress();
     }
 
     QueueLimit limit() {
@@ -148,6 +148,6 @@ final class WorkedQueue {
 
     void write() {
         if (!leader.hasChanged()) return;
-        leader.written(ask(new StateQuestion.Write(KEY, 1, epoch, leader.takeChange())).roomBytes());
+        leader.written(ask(new ShareStateRequest.Write(KEY, 1, epoch, leader.takeChange())).roomBytes());
     }
 }

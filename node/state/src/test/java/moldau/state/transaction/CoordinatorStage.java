@@ -126,7 +126,8 @@ final class CoordinatorStage {
             TransactionLogValue before = next == null ? last.remove(each.transactionalId())
                     : last.put(each.transactionalId(), next);
             if (before == null || next == null) continue;
-            assertTrue(STEPS.get(Ids.state(before)).contains(Ids.state(next)), () -> before + " -> " + next);
+            assertTrue(STEPS.get(TransactionalIds.state(before)).contains(TransactionalIds.state(next)),
+                    () -> before + " -> " + next);
             assertTrue(next.producerId() != before.producerId() || next.producerEpoch() >= before.producerEpoch(),
                     () -> "an epoch goes back: " + before + " -> " + next);
         }

@@ -84,7 +84,7 @@ class ReturningProducerTest {
     @Test
     void itGetsANewProducerIdIfItsLastEpochTimedOut() {
         stage.log.records.add(new TransactionRecord(ID, TransactionLogValue.DEFAULT.withProducerId(7)
-                .withProducerEpoch((short) (Ids.EPOCH_LAST - 1)).withTransactionTimeoutMs(1_000)
+                .withProducerEpoch((short) (TransactionalIds.EPOCH_LAST - 1)).withTransactionTimeoutMs(1_000)
                 .withTransactionStatus(TransactionState.EMPTY.id())));
         stage.failOver(1);
 

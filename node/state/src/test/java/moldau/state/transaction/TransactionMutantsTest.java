@@ -24,20 +24,21 @@ final class TransactionMutantsTest {
 
     static List<Arguments> mutants() {
         return List.of(
-                Arguments.of("a late write joins the next transaction (B11)", "Joins",
+                Arguments.of("a late write joins the next transaction (B11)", "AddPartitionsHandler",
                         "return isCurrent ? Errors.NONE : Errors.PRODUCER_FENCED;",
                         "return Errors.NONE;"),
-                Arguments.of("a late end ends the next transaction (B11)", "Endings",
+                Arguments.of("a late end ends the next transaction (B11)", "EndTxnHandler",
                         "if (!valid) return refuse(Errors.PRODUCER_FENCED);", ""),
-                Arguments.of("an abort that finds nothing leaves the epoch to what is under way (B11)", "Endings",
+                Arguments.of("an abort that finds nothing leaves the epoch to what is under way (B11)", "EndTxnHandler",
                         "return prepare(request, value.withTransactionStartTimestampMs(wallMs), freshId, wallMs);",
                         "return answer(value.producerId(), value.producerEpoch());"),
-                Arguments.of("a producer that was given up goes on (B11)", "Endings",
-                        "return prepared(value, false, wallMs).withProducerEpoch(Ids.next(value.producerEpoch()));",
+                Arguments.of("a producer that was given up goes on (B11)", "EndTxnHandler",
+                        "return prepared(value, false, wallMs)"
+                                + ".withProducerEpoch(TransactionalIds.next(value.producerEpoch()));",
                         "return prepared(value, false, wallMs);"),
-                Arguments.of("the epoch that only fences is handed out (B12)", "Ids",
+                Arguments.of("the epoch that only fences is handed out (B12)", "TransactionalIds",
                         "return value.producerEpoch() >= EPOCH_LAST;", "return value.producerEpoch() > EPOCH_LAST;"),
-                Arguments.of("what is decided is forgotten when another node leads (I42)", "Ids",
+                Arguments.of("what is decided is forgotten when another node leads (I42)", "TransactionalIds",
                         "if (state(record.value()).isPrepared()) prepared.put(id, "
                                 + "new Prepared(id, record.value(), offset));", ""));
     }

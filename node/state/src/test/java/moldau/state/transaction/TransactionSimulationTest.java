@@ -45,7 +45,8 @@ final class TransactionSimulationTest {
     /// Few epochs are left.
     private static void wearOut(String id, int left, CoordinatorStage stage) {
         var value = TransactionLogValue.DEFAULT.withProducerId(stage.freshProducerId())
-                .withProducerEpoch((short) (Ids.EPOCH_LAST - left)).withPreviousProducerId(-1).withNextProducerId(-1)
+                .withProducerEpoch((short) (TransactionalIds.EPOCH_LAST - left)).withPreviousProducerId(-1)
+                .withNextProducerId(-1)
                 .withTransactionTimeoutMs(CoordinatorStage.TIMEOUT_MS)
                 .withTransactionStatus(TransactionState.EMPTY.id());
         stage.log.records.add(new TransactionRecord(id, value));

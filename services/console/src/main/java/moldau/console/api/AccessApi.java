@@ -18,7 +18,7 @@ import moldau.client.Refused;
 import moldau.client.Users;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.AclFlaws;
@@ -91,7 +91,7 @@ final class AccessApi {
     /// Creates a user or changes its password. The password is replaced in all of the user's SCRAM mechanisms, because
     /// the old one would otherwise stay valid.
     private void setUser(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         String name = given.text("name");
         call.audit().changes(Activity.UPDATE, new Resource("user", name));
         var password = new Secret(given.text("password"));
@@ -104,7 +104,7 @@ final class AccessApi {
     }
 
     private void removeUser(Call call) throws IOException {
-        String name = Given.of(call.body()).text("name");
+        String name = JsonBody.of(call.body()).text("name");
         call.audit().changes(Activity.DELETE, new Resource("user", name));
         Users users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
@@ -141,7 +141,7 @@ final class AccessApi {
     }
 
     private static List<CreateAclsRequest.Creation> rules(Call call, Activity activity) throws IOException {
-        List<Given> rules = Given.of(call.body()).objects("rules");
+        List<JsonBody> rules = JsonBody.of(call.body()).objects("rules");
         if (rules.isEmpty()) throw new Refusal(400, "'rules' must contain at least one ACL");
         call.audit().changes(activity, new Resource("acl", rules.getFirst().text("name")).with("acls", rules.size()));
         return rules.stream().map(each -> new CreateAclsRequest.Creation(
@@ -151,7 +151,7 @@ final class AccessApi {
                 named(AclPermission.values(), each, "permission").code())).toList();
     }
 
-    private static <E extends Enum<E>> E named(E[] all, Given rule, String field) {
+    private static <E extends Enum<E>> E named(E[] all, JsonBody rule, String field) {
         String text = rule.text(field);
         for (E each : all) if (word(each).equals(text) && !VAGUE.contains(text)) return each;
         throw new Refusal(400, field + " must be one of " + String.join(", ",

@@ -53,7 +53,7 @@ final class CachedView<T> {
         Thread.ofVirtual().start(this::sample);
     }
 
-    /// Refreshes the view once per interval, aligned with the time steps of [Moments]. A failure, such as an
+    /// Refreshes the view once per interval, aligned with the time steps of [TimeAxis]. A failure, such as an
     /// unreachable cluster or closed clients, stops the loop until the next request.
     private void sample() {
         long everyMs = TimeUnit.NANOSECONDS.toMillis(everyNanos);

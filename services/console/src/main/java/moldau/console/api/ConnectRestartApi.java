@@ -17,7 +17,7 @@ import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
@@ -44,7 +44,7 @@ final class ConnectRestartApi {
     }
 
     private void restart(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         String name = given.text("name");
         call.audit().about(new Resource("connector", name));

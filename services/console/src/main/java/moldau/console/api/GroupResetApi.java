@@ -13,7 +13,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.json.PlainJson;
@@ -45,7 +45,7 @@ final class GroupResetApi {
 
     private void reset(Call call) throws IOException {
         String name = call.part("group");
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         Target target = target(given);
         OffsetPlan plan = OffsetPlan.of(cluster.admin(), name);
@@ -66,12 +66,12 @@ final class GroupResetApi {
         SmallAnswer.send(call, Map.of("partitions", rows(plan)));
     }
 
-    private static ResetScope scope(Given given) {
+    private static ResetScope scope(JsonBody given) {
         return new ResetScope(given.fields().containsKey("topic") ? List.of(given.text("topic")) : List.of(),
                 given.fields().containsKey("partition") ? List.of(given.count("partition")) : List.of());
     }
 
-    private static Target target(Given given) {
+    private static Target target(JsonBody given) {
         return switch (given.text("to")) {
             case "start" -> Target.EARLIEST;
             case "end" -> Target.LATEST;
@@ -82,7 +82,7 @@ final class GroupResetApi {
         };
     }
 
-    private static long notNegative(Given given, String field, String expected) {
+    private static long notNegative(JsonBody given, String field, String expected) {
         long number = given.number(field, -1);
         if (number < 0) throw new Refusal(400, "'" + field + "' must be " + expected);
         return number;

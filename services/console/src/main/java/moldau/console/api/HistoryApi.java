@@ -17,7 +17,7 @@ import moldau.http.CallerClients;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.GroupView;
-import moldau.status.Moments;
+import moldau.status.TimeAxis;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
 
@@ -86,7 +86,7 @@ final class HistoryApi {
             call.audit().expectedRefusal();
             throw new Refusal(403, CallerClients.NEEDS_DESCRIBE);
         }
-        NodeHistory.Course course = history().course(of, asked.fromMs, asked.toMs, POINTS, asked.nowMs);
+        NodeHistory.TimeSeries course = history().course(of, asked.fromMs, asked.toMs, POINTS, asked.nowMs);
         call.json(json -> {
             begin(json, course);
             for (Measure measure : of.kind().measures()) {
@@ -106,7 +106,7 @@ final class HistoryApi {
                     .writeArrayPropertyStart("groups").writeEndArray().writeEndObject());
             return;
         }
-        NodeHistory.Course course = history().all(asked.fromMs, asked.toMs, asked.nowMs);
+        NodeHistory.TimeSeries course = history().all(asked.fromMs, asked.toMs, asked.nowMs);
         HistorySample sample = course.samples().getFirst();
         List<Measured> topics = rows(sample, Measured.Kind.TOPIC);
         List<Measured> groups = rows(sample, Measured.Kind.GROUP);
@@ -142,7 +142,7 @@ final class HistoryApi {
         return sample.all(kind).stream().filter(each -> shown.contains(each.name())).limit(ROWS_MAX).toList();
     }
 
-    private void begin(JsonGenerator json, NodeHistory.Course course) {
+    private void begin(JsonGenerator json, NodeHistory.TimeSeries course) {
         json.writeStartObject();
         json.writeNumberProperty("node", memory.node());
         json.writeNumberProperty("from", course.fromMs());
@@ -162,7 +162,7 @@ final class HistoryApi {
     }
 
     private static void number(JsonGenerator json, double value) {
-        if (Double.isNaN(value)) json.writeNumber(Moments.UNKNOWN);
+        if (Double.isNaN(value)) json.writeNumber(TimeAxis.UNKNOWN);
         else json.writeNumber(new BigDecimal(value, DIGITS).toPlainString());
     }
 }

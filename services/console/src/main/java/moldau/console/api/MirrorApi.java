@@ -10,7 +10,7 @@ import java.util.Map;
 import moldau.base.audit.Resource;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.MirrorStatus;
@@ -60,7 +60,7 @@ final class MirrorApi {
     }
 
     private void change(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         call.audit().about(new Resource("mirror", given.text("name")).with("action", given.text("action")));
         MirrorPhase wanted = ACTIONS.get(given.text("action"));
         if (wanted == null) throw new Refusal(400, "the action must be pause, resume, promote or failover");

@@ -29,7 +29,7 @@ import moldau.client.Replicas;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.http.ServiceContext;
@@ -117,7 +117,7 @@ final class MoveApi {
     /// With `"dry": true`, the plan is only shown. It is carried out if `seen` names the plan that was shown, and the
     /// replicas are still where they were then.
     private synchronized void move(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         var moves = new CommandedMoves(cluster.admin(), warning -> LOG.warn("A reassignment from the console {}",
                 warning));
@@ -150,13 +150,13 @@ final class MoveApi {
         done(call);
     }
 
-    private boolean raisesInSync(Given given, BalancePlan plan) {
+    private boolean raisesInSync(JsonBody given, BalancePlan plan) {
         return given.text("what").equals("balance") && given.fields().containsKey("replicas")
                 && ReplicationDefaults.of(cluster.admin())
                         .isInSyncRaisedWith(Math.min(given.count("replicas"), plan.loads().size()));
     }
 
-    private static Map<String, Object> wish(Given given) {
+    private static Map<String, Object> wish(JsonBody given) {
         var wish = new HashMap<>(given.fields());
         wish.keySet().removeAll(Set.of("dry", "seen"));
         return wish;
@@ -168,7 +168,7 @@ final class MoveApi {
         return UUID.nameUUIDFromBytes(text.toString().getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    private static BalancePlan plan(CommandedMoves moves, Given given) {
+    private static BalancePlan plan(CommandedMoves moves, JsonBody given) {
         Planner planner = moves.planner();
         return (switch (given.text("what")) {
             case "balance" -> planner.raiseTo(given.fields().containsKey("replicas") ? given.count("replicas") : 0)
@@ -192,7 +192,7 @@ final class MoveApi {
         }).plan();
     }
 
-    private Map<String, Object> describe(Preview preview, CommandedMoves moves, Given given) {
+    private Map<String, Object> describe(Preview preview, CommandedMoves moves, JsonBody given) {
         BalancePlan plan = preview.plan;
         var answer = new HashMap<String, Object>(Map.of("seen", preview.mark, "inAll", plan.moves().size(),
                 "copies", plan.copies(), "bytes", plan.bytes(), "seconds", moves.estimate(plan).secondsLeft(),

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 
 /// Offsets in the partitions of one topic, as pages get them and send them back: `0:1200,1:993`.
@@ -17,7 +17,7 @@ final class Positions {
     /// body of a POST, because those of some hundred partitions fit into no URL.
     record Asked(Map<TopicPartition, Long> from, Map<TopicPartition, Long> next) {
         static Asked of(Call call) throws IOException {
-            Given body = call.method().equals("POST") ? Given.of(call.body()) : new Given(Map.of());
+            JsonBody body = call.method().equals("POST") ? JsonBody.of(call.body()) : new JsonBody(Map.of());
             String topic = call.part("topic");
             return new Asked(byPartition(topic, body.text("from", call.query("from", ""))),
                     byPartition(topic, body.text("next", call.query("next", ""))));

@@ -7,14 +7,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import moldau.base.metrics.HistogramSnapshot;
 import moldau.base.metrics.Reading;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.Recent;
-import moldau.base.metrics.Spread;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
-import moldau.status.Moments;
+import moldau.status.TimeAxis;
 import tools.jackson.core.JsonGenerator;
 
 /// Serves `GET /api/pulse`: this node's throughput and latency, for the console's home page. Rates are computed between
@@ -30,8 +30,8 @@ public final class Pulse {
     private final Recent recent = new Recent();
     private final ArrayDeque<Rates> moments = new ArrayDeque<>();
     private Totals last;
-    private Spread writes = Spread.NONE;
-    private Spread reads = Spread.NONE;
+    private HistogramSnapshot writes = HistogramSnapshot.NONE;
+    private HistogramSnapshot reads = HistogramSnapshot.NONE;
 
     private record Totals(long atNanos, long records, long bytesIn, long bytesOut) {}
 
@@ -67,7 +67,7 @@ public final class Pulse {
     }
 
     /// Returns the 99th percentile in milliseconds, or -1 if there were no recent requests.
-    private static double milliseconds(Spread times) {
+    private static double milliseconds(HistogramSnapshot times) {
         return times.count() == 0 ? -1 : Math.round(times.quantile(0.99) / 1e4) / 1e2;
     }
 
@@ -93,7 +93,7 @@ public final class Pulse {
             // Fill every time step since the previous request with the mean rate, or the chart's time axis would be
             // wrong.
             for (long step = last.atNanos / STEP_NANOS; step < now / STEP_NANOS; step++) moments.add(mean);
-            while (moments.size() > Moments.COUNT) moments.remove();
+            while (moments.size() > TimeAxis.COUNT) moments.remove();
         }
         last = totals;
         writes = times(readings, "Produce", now);
@@ -109,15 +109,15 @@ public final class Pulse {
         return 0;
     }
 
-    private Spread times(Readings readings, String request, long nowNanos) {
+    private HistogramSnapshot times(Readings readings, String request, long nowNanos) {
         List<String> tags = List.of("request", request);
         for (var each : readings.all().entrySet()) {
             if (!each.getKey().name().equals("TotalTimeMs")) continue;
             Map<List<String>, Reading> found = each.getValue();
-            if (found.get(tags) instanceof Reading.Values(Spread all)) {
+            if (found.get(tags) instanceof Reading.Values(HistogramSnapshot all)) {
                 return recent.of(each.getKey(), tags, all, nowNanos);
             }
         }
-        return Spread.NONE;
+        return HistogramSnapshot.NONE;
     }
 }

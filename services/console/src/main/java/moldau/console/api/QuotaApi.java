@@ -12,7 +12,7 @@ import java.util.Map;
 import moldau.client.Refused;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.json.PlainJson;
@@ -59,7 +59,7 @@ final class QuotaApi {
 
     /// `{"entity": {...}, "set": {"producer_byte_rate": "1000000"}, "dry": true}`. A limit of null is removed.
     private void change(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         List<AlterClientQuotasRequest.Entity> entity = given.texts("entity").entrySet().stream()
                 .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList();

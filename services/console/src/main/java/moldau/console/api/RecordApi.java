@@ -21,7 +21,7 @@ import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
@@ -260,7 +260,7 @@ final class RecordApi {
                 for (TopicPartition each : partitions) next.put(each, consumer.position(each));
                 sink.beat();
                 while (true) {
-                    var news = new RecordNews(search, charge, next);
+                    var news = new LiveRecords(search, charge, next);
                     long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                     for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
                         reader.poll(Duration.ofNanos(left), news::add);
@@ -315,7 +315,7 @@ final class RecordApi {
     }
 
     private void write(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         int partition = given.number("partition", Event.ANY, Event.ANY, Integer.MAX_VALUE);
         var event = new Event(call.part("topic"), partition, Event.NOW,
                 encoded(given, "key"), encoded(given, "value"), headers(given));
@@ -329,7 +329,7 @@ final class RecordApi {
     }
 
     /// Headers come as a list of `name` and `value`, which keeps their order, or as one object.
-    private static List<Header> headers(Given given) {
+    private static List<Header> headers(JsonBody given) {
         if (given.fields().get("headers") instanceof List) {
             return given.objects("headers").stream()
                     .map(each -> Header.of(each.text("name"), bytes(each.text("value", null)))).toList();
@@ -339,7 +339,7 @@ final class RecordApi {
     }
 
     /// Encodes the key or the value with the subject named in `keySchema` or `valueSchema`, or else as UTF-8.
-    private byte[] encoded(Given given, String part) {
+    private byte[] encoded(JsonBody given, String part) {
         String text = given.text(part, null);
         String schema = given.text(part + "Schema", "");
         if (text == null || schema.isEmpty()) return bytes(text);

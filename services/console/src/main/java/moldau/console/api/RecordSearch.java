@@ -126,10 +126,10 @@ final class RecordSearch {
     String shown(Read read) {
         try {
             Received record = read.whole();
-            reader.need(Shown.bytesNeeded(record));
-            return Shown.json(record, read.isTransactional(), decoder.key(record), decoder.value(record));
+            reader.need(RecordDisplay.bytesNeeded(record));
+            return RecordDisplay.json(record, read.isTransactional(), decoder.key(record), decoder.value(record));
         } catch (RecordTooLarge _) {
-            return Shown.tooLarge(read);
+            return RecordDisplay.tooLarge(read);
         }
     }
 }

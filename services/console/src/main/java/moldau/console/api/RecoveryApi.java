@@ -12,7 +12,7 @@ import moldau.base.audit.Resource;
 import moldau.client.TopicTrash;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
@@ -53,7 +53,7 @@ public final class RecoveryApi {
     /// Undeletes or purges a topic. Its id is looked up among the deleted topics only, so that a stale page cannot
     /// purge a topic that is in use again.
     private void change(Call call, boolean isUndelete) throws IOException {
-        String id = Given.of(call.body()).text("id");
+        String id = JsonBody.of(call.body()).text("id");
         var trash = new TopicTrash(cluster.admin());
         DeletedTopic topic = trash.list().stream().filter(each -> each.topicId().toString().equals(id)).findFirst()
                 .orElseThrow(() -> new Refusal(404, "this deleted topic is no longer kept"));

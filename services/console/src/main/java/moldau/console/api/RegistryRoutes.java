@@ -45,17 +45,17 @@ public final class RegistryRoutes {
 
     /// Authenticates a request, and returns the registry with that caller's permissions.
     @FunctionalInterface
-    public interface Door {
+    public interface Authenticator {
         /// @throws Refusal if the caller is not admitted
         Registry enter(Call call) throws InterruptedException;
     }
 
-    private final Door door;
+    private final Authenticator authenticator;
     private final Semaphore reads = new Semaphore(READS_AT_ONCE, true);
     private final Semaphore bodyBytes = new Semaphore(BODY_BYTES_AT_ONCE, true);
 
-    public RegistryRoutes(Door door) {
-        this.door = door;
+    public RegistryRoutes(Authenticator authenticator) {
+        this.authenticator = authenticator;
     }
 
     /// Adds the registry's routes to those of a console.
@@ -90,7 +90,7 @@ public final class RegistryRoutes {
         audit(call);
         try {
             // Authenticate before reserving memory, so that unauthenticated callers cannot hold any by sending slowly.
-            Registry registry = door.enter(call);
+            Registry registry = authenticator.enter(call);
             boolean hasBody = call.method().equals("POST") || call.method().equals("PUT");
             Semaphore room = hasBody ? bodyBytes : reads;
             int share = !hasBody ? 1 : call.length() < 0 ? Call.BODY_BYTES_MAX

@@ -15,7 +15,7 @@ import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
@@ -54,11 +54,11 @@ final class ReplayApi {
 
     private void preview(Call call) throws IOException {
         call.audit().reads();
-        answer(call, Given.of(call.body()), (replay, search) -> shown(plan(replay), search));
+        answer(call, JsonBody.of(call.body()), (replay, search) -> shown(plan(replay), search));
     }
 
     private void send(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         long previewed = given.count("count");
         BooleanSupplier isLate = after(REQUEST_MAX);
         answer(call, given, (replay, _) -> {
@@ -82,7 +82,7 @@ final class ReplayApi {
         });
     }
 
-    private void answer(Call call, Given given, Step step) throws IOException {
+    private void answer(Call call, JsonBody given, Step step) throws IOException {
         var terms = new RecordSearch.Terms(given.text("where", ""), ReadAs.of(given.text("keyAs", "auto")),
                 ReadAs.of(given.text("valueAs", "auto")));
         Map<String, ?> answer;
@@ -105,7 +105,7 @@ final class ReplayApi {
         }));
     }
 
-    private ReplayRequest request(String topic, Given given, RecordSearch search) {
+    private ReplayRequest request(String topic, JsonBody given, RecordSearch search) {
         List<TopicPartition> partitions = cluster.admin().partitions(topic);
         int index = given.number("partition", -1, -1, partitions.size() - 1);
         if (index >= 0) partitions = List.of(partitions.get(index));

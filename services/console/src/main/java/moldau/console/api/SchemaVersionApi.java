@@ -11,7 +11,7 @@ import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.json.JsonFields;
@@ -38,7 +38,7 @@ final class SchemaVersionApi {
 
     private void register(Call call) throws IOException {
         JsonFields fields = JsonFields.read(new String(call.body(), UTF_8));
-        var given = new Given(fields.all());
+        var given = new JsonBody(fields.all());
         String subject = given.text("name");
         SchemaDefinition schema = SchemaDefinition.of(fields);
         if (given.flag("dry")) {

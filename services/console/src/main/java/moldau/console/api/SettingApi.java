@@ -11,7 +11,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Routes;
 import moldau.status.Retention;
 import moldau.wire.Errors;
@@ -46,7 +46,7 @@ final class SettingApi {
 
     private void changeTopic(Call call) throws IOException {
         String topic = call.part("topic");
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         Admin admin = cluster.admin();
         Settings.change(admin, Admin.TOPIC, topic, given);
@@ -68,7 +68,7 @@ final class SettingApi {
 
     /// Changes the settings of the named broker, or else the cluster-wide defaults.
     private void changeBrokers(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         String broker = given.text("broker", "");
         Admin admin = cluster.admin();
@@ -129,7 +129,7 @@ final class SettingApi {
     }
 
     private void changeGroup(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         Settings.change(cluster.admin(), Admin.GROUP, call.part("group"), given);
         SmallAnswer.send(call, Map.of());

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Admin;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.wire.message.DescribeConfigsResponse;
 import tools.jackson.core.JsonGenerator;
 
@@ -78,7 +78,7 @@ final class Settings {
     }
 
     /// Applies a request such as `{"set": {"retention.ms": "1000"}}`. A null value deletes the override.
-    static void change(Admin admin, byte type, String name, Given given) {
+    static void change(Admin admin, byte type, String name, JsonBody given) {
         var ops = new ArrayList<Admin.ConfigOp>();
         for (Map.Entry<String, String> each : given.texts("set").entrySet()) {
             byte op = each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;

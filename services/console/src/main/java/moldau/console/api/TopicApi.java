@@ -18,7 +18,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.GroupView;
@@ -235,7 +235,7 @@ final class TopicApi {
     }
 
     private void create(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         call.audit().changes(Activity.CREATE, Resource.topic(given.text("name")));
         var topic = new Admin.NewTopic(given.text("name"), given.number("partitions", -1, -1, Integer.MAX_VALUE),
                 (short) given.number("copies", -1, -1, Short.MAX_VALUE), given.texts("settings"));
@@ -251,7 +251,7 @@ final class TopicApi {
 
     /// Adds partitions up to a total of `count`. With `"dry": true` the cluster only validates the request.
     private void grow(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         if (given.flag("dry")) call.audit().changesNothing();
         cluster.admin().createPartitions(call.part("topic"), given.count("count"), null, given.flag("dry"));
         if (!given.flag("dry")) forget();

@@ -13,10 +13,10 @@ import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Given;
+import moldau.http.JsonBody;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.status.Holdup;
+import moldau.status.BlockingTransaction;
 import moldau.status.ReplicaCensus;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 
@@ -40,7 +40,7 @@ final class TransactionApi {
 
     void answerOn(Routes routes) {
         routes.get("/api/transactions", explained(call -> {
-            long olderMs = call.number("olderMs", Holdup.LONG_MS, 0, Long.MAX_VALUE);
+            long olderMs = call.number("olderMs", BlockingTransaction.LONG_MS, 0, Long.MAX_VALUE);
             SmallAnswer.send(call, views.part(() -> holdups(olderMs)));
         })).post("/api/transactions/abort", explained(this::abort));
     }
@@ -52,12 +52,12 @@ final class TransactionApi {
         // retried.
         ReplicaCensus census = ReplicaCensus.of(admin);
         ends.keySet().removeIf(each -> !census.isLed(each));
-        Map<TopicPartition, Long> waiting = Holdup.waiting(admin, ends);
+        Map<TopicPartition, Long> waiting = BlockingTransaction.waiting(admin, ends);
         List<TopicPartition> asked = waiting.keySet().stream()
                 .sorted(Comparator.comparing(waiting::get).reversed()).limit(PARTITIONS_MAX).toList();
         long nowMs = System.currentTimeMillis();
         var rows = new ArrayList<Map<String, Object>>();
-        for (Holdup each : Holdup.in(admin, asked)) {
+        for (BlockingTransaction each : BlockingTransaction.in(admin, asked)) {
             var known = each.coordinated() == null ? null : each.coordinated().transaction();
             long openMs = Math.max(0, known == null ? each.silentMs(nowMs) : nowMs - known.transactionStartTimeMs());
             if (openMs < olderMs) continue;
@@ -77,7 +77,7 @@ final class TransactionApi {
     /// Aborts a transaction. The request identifies it by its first offset, so that a later transaction of the same
     /// producer is not aborted by mistake.
     private void abort(Call call) throws IOException {
-        Given given = Given.of(call.body());
+        JsonBody given = JsonBody.of(call.body());
         var partition = new TopicPartition(given.text("topic"), given.count("partition"));
         call.audit().about(Resource.topic(partition.topic()));
         long offset = given.number("offset", -1);
@@ -85,7 +85,7 @@ final class TransactionApi {
         if (!admin.partitions(partition.topic()).contains(partition)) {
             throw new Refusal(404, "partition " + partition + " does not exist");
         }
-        Holdup open = Holdup.in(admin, List.of(partition)).stream()
+        BlockingTransaction open = BlockingTransaction.in(admin, List.of(partition)).stream()
                 .filter(each -> each.producer().currentTxnStartOffset() == offset).findFirst()
                 .orElseThrow(() -> new Refusal(409, "no transaction is open at offset " + offset + " of " + partition
                         + "; it may have ended already"));

@@ -34,13 +34,13 @@ final class Views {
     private static final long PATIENCE_MS = 200;
 
     private final CallerClients cluster;
-    private final RollCall rollCall;
+    private final BrokerReachability reachability;
     private final CachedView<TopicView> topics;
     private final CachedView<GroupView> groups;
 
     Views(CallerClients cluster, NodeMemory memory) {
         this.cluster = cluster;
-        this.rollCall = new RollCall(cluster, memory);
+        this.reachability = new BrokerReachability(cluster, memory);
         var writtenAt = new WrittenAt(cluster::recordTimes);
         topics = new CachedView<>(TopicView.AXIS.stepMs(), before ->
                 TopicView.next(cluster.admin(), cluster.quickAdmin(), outage(), before),
@@ -52,7 +52,7 @@ final class Views {
     }
 
     Outage outage() {
-        return rollCall.outage();
+        return reachability.outage();
     }
 
     /// Runs a query that depends on other nodes. Returns null if an outage delays it.

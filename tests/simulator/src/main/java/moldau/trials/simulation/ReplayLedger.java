@@ -22,8 +22,8 @@ import moldau.state.cluster.Controller;
 import moldau.state.share.QueueMemory;
 import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartition;
-import moldau.state.share.StateAnswer;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
+import moldau.state.share.ShareStateResult;
 import moldau.trials.wild.WildCluster;
 import moldau.wire.batch.Batch;
 
@@ -149,7 +149,7 @@ final class ReplayLedger implements Witness {
         for (Watched each : watched.getOrDefault(CoordinatorTopics.SHARES, Map.of()).values()) {
             var observed = (ObservedCoordinator<?>) each.subject;
             if (!each.life.isAlive() || !(observed.live() instanceof ShareCoordinator coordinator)) continue;
-            StateAnswer stored = coordinator.ask(new StateQuestion.Summarize(queue.key()), 0).answer();
+            ShareStateResult stored = coordinator.ask(new ShareStateRequest.Summarize(queue.key()), 0).answer();
             // In other epochs the leader is out of date, and learns that from its next write.
             if (stored.progress().start() < 0 || stored.stateEpoch() != stateEpoch
                     || stored.leaderEpoch() != leaderEpoch) continue;

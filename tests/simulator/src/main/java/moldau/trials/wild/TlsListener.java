@@ -26,8 +26,8 @@ final class TlsListener {
         static final Authority AUTHORITY = new Authority(wish("CN=Simulated CA", List.of()));
         static final Authority.Issued BROKERS = AUTHORITY.issue(wish("CN=broker", List.of("n1", "n2", "n3")));
 
-        private static Authority.Wish wish(String subject, List<String> hosts) {
-            return new Authority.Wish(subject, hosts, Instant.EPOCH, Instant.parse("2200-01-01T00:00:00Z"));
+        private static Authority.Spec wish(String subject, List<String> hosts) {
+            return new Authority.Spec(subject, hosts, Instant.EPOCH, Instant.parse("2200-01-01T00:00:00Z"));
         }
     }
 

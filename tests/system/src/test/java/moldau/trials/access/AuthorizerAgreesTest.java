@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
-import moldau.state.access.Whom;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.AclFilter;
 import moldau.state.cluster.Acls;
@@ -113,21 +113,21 @@ class AuthorizerAgreesTest {
         var context = new Context(SecurityUtils.parseKafkaPrincipal(principal), InetAddress.getByName(host));
         var action = new Action(AclOperation.fromCode(operation),
                 new ResourcePattern(ResourceType.fromCode(type), name, PatternType.LITERAL), 1, false, false);
-        var whom = new Whom(principal, host);
+        var subject = new AclSubject(principal, host);
         var our = moldau.wire.acl.AclOperation.of(operation);
         var ourType = moldau.wire.acl.ResourceType.of(type);
 
         var expected = theirs.authorize(context, List.of(action)).getFirst();
-        var verdict = ours.decide(whom, our, ourType, name);
+        var verdict = ours.decide(subject, our, ourType, name);
         assertEquals(expected == AuthorizationResult.ALLOWED, verdict.isAllowed(),
-                () -> verdict + " for " + action + " by " + whom + " under " + ours);
+                () -> verdict + " for " + action + " by " + subject + " under " + ours);
         if (verdict.acl() != null) {
             assertEquals(verdict.isAllowed(), verdict.acl().permissionType() == AclPermission.ALLOW.code());
         }
         var any = theirs.authorizeByResourceType(context, AclOperation.fromCode(operation),
                 ResourceType.fromCode(type));
-        assertEquals(any == AuthorizationResult.ALLOWED, ours.allowsAny(whom, our, ourType),
-                () -> our + " on any " + ourType + " by " + whom + " under " + ours);
+        assertEquals(any == AuthorizationResult.ALLOWED, ours.allowsAny(subject, our, ourType),
+                () -> our + " on any " + ourType + " by " + subject + " under " + ours);
         return verdict.isAllowed();
     }
 

@@ -108,7 +108,7 @@ class MirrorCommandsTest {
         secure.putAll(Map.of("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,OUT:SASL_SSL",
                 "sasl.enabled.mechanisms", "SCRAM-SHA-512", "ssl.keystore.type", "PEM", "ssl.keystore.location",
                 "" + Files.writeString(home.resolve("key.pem"),
-                        authority.issue(Authority.Wish.of("CN=broker", "127.0.0.1")).bothPem())));
+                        authority.issue(Authority.Spec.of("CN=broker", "127.0.0.1")).bothPem())));
         var source = new MirrorSide(start("source", ",OUT://127.0.0.1:" + port, secure).bootstrapServers());
         Server copy = start("target", "", AUTHORIZER);
         var target = new MirrorSide(copy.bootstrapServers());

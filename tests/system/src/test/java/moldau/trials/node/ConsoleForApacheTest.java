@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.broker.metadata.Format;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.JavaCommand;
@@ -85,7 +85,7 @@ class ConsoleForApacheTest {
 
     private Member broker() throws IOException {
         int[] ports = {FreePort.next(), FreePort.next()};
-        String key = authority.issue(Wish.of("CN=kafka", "127.0.0.1")).bothPem();
+        String key = authority.issue(Spec.of("CN=kafka", "127.0.0.1")).bothPem();
         var settings = new HashMap<>(trust());
         settings.putAll(Map.of("listeners", "SASL_SSL://127.0.0.1:" + ports[0] + ",CONTROLLER://127.0.0.1:" + ports[1],
                 "listener.security.protocol.map", "SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT",

@@ -115,7 +115,7 @@ class LagInTimeTest {
         admin.groups().commit(group, partitions.stream().collect(Collectors.toMap(each -> each, _ -> offset)));
     }
 
-    private GroupSurvey.Fare fare(String group) {
+    private GroupSurvey.GroupStats fare(String group) {
         return survey.look(admin, List.of(brokerId)).all().stream().filter(each -> each.group().equals(group))
                 .findFirst().orElseThrow();
     }

@@ -16,12 +16,12 @@ import moldau.client.common.serialization.StringDeserializer;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
 import moldau.http.CallerClients;
+import moldau.status.ClusterOverview;
 import moldau.status.GroupLag;
 import moldau.status.GroupPosition;
 import moldau.status.GroupSurvey;
 import moldau.status.LagCount;
 import moldau.status.LagTotal;
-import moldau.status.Outlook;
 import moldau.test.Moldau;
 import moldau.test.MoldauCluster;
 import moldau.wire.batch.Header;
@@ -127,7 +127,7 @@ class OneLagTest {
                 admin.describeCluster().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
         ConsoleOfTwo.await(Collections.nCopies(4, records), () -> List.of(
                 LagTotal.of(LagCount.of(admin, position)).knownRecords(),
-                new Outlook(() -> admin, cluster::recordTimes).next().groups().getFirst().records(),
+                new ClusterOverview(() -> admin, cluster::recordTimes).next().groups().getFirst().records(),
                 brokers.stream().flatMap(each -> new GroupLag(each, cluster::recordTimes).lags(admin).rows().stream())
                         .mapToLong(GroupLag.Row::records).sum(),
                 new GroupSurvey(_ -> cluster.recordTimes()).look(admin, brokers).all().getFirst().lag()));

@@ -60,7 +60,7 @@ final class SmallCluster implements AutoCloseable {
         var authority = new Authority("CN=tests");
         tls = trusting(authority);
         Path keys = Files.writeString(home.resolve("keys.pem"),
-                authority.issue(Authority.Wish.of("CN=node", "127.0.0.1")).bothPem());
+                authority.issue(Authority.Spec.of("CN=node", "127.0.0.1")).bothPem());
         var common = new HashMap<>(Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", keys.toString(),
                 "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", Files.writeString(home.resolve("ca.pem"), authority.pem()).toString(),

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.broker.config.SettingsRefused;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -38,7 +38,7 @@ class DynamicClientAuthTest {
     @BeforeEach
     void writeKeys() throws Exception {
         Files.writeString(home.resolve("node.pem"),
-                new Authority("CN=CA").issue(Wish.of("CN=node", "127.0.0.1")).bothPem());
+                new Authority("CN=CA").issue(Spec.of("CN=node", "127.0.0.1")).bothPem());
     }
 
     @Test

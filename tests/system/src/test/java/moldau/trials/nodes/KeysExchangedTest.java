@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
 @Tag("long")
 class KeysExchangedTest {
-    private static final Wish NODE = Wish.of("CN=node", "127.0.0.1");
+    private static final Spec NODE = Spec.of("CN=node", "127.0.0.1");
 
     private final Authority before = new Authority("CN=Before");
     private final Authority after = new Authority("CN=After");

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -70,7 +70,7 @@ class ListenersChangeTest {
     @Test
     void oneMoreComesStaysAndGoes() throws Exception {
         Path key = Files.writeString(home.resolve("late.pem"),
-                authority.issue(Wish.of("CN=late", "127.0.0.1")).bothPem());
+                authority.issue(Spec.of("CN=late", "127.0.0.1")).bothPem());
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap("IN")))) {
             admin.createTopics(List.of(new NewTopic("late", 1, (short) 1))).all().get();
             alter(admin, Map.of("listeners", before + ",LATE://127.0.0.1:" + added,

@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -180,7 +180,7 @@ class RenewalTest {
     /// In one step, as tools that renew do.
     private void renew(int id) throws IOException {
         Path next = Files.writeString(home.resolve("next.pem"),
-                authority.issue(Wish.of("CN=node", "127.0.0.1")).bothPem());
+                authority.issue(Spec.of("CN=node", "127.0.0.1")).bothPem());
         Files.move(next, home.resolve(id + ".pem"), StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -68,7 +68,7 @@ class SecureClusterTest {
 
     private Map<String, String> security(String name) throws IOException {
         Path file = home.resolve(name + ".pem");
-        Files.writeString(file, authority.issue(Wish.of("CN=" + name, "127.0.0.1")).bothPem());
+        Files.writeString(file, authority.issue(Spec.of("CN=" + name, "127.0.0.1")).bothPem());
         return Map.of(
                 "controller.listener.names", "CONTROLLER",
                 "listener.security.protocol.map", "INTERNAL:SSL,CONTROLLER:SSL",

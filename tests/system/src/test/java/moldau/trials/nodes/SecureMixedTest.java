@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import moldau.base.tls.Authority;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.broker.metadata.Format;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
@@ -195,7 +195,7 @@ class SecureMixedTest {
 
     private Map<String, String> identity(String name) throws IOException {
         Path key = home.resolve(name + ".pem");
-        Files.writeString(key, authority.issue(Wish.of("CN=" + name, "127.0.0.1")).bothPem());
+        Files.writeString(key, authority.issue(Spec.of("CN=" + name, "127.0.0.1")).bothPem());
         var settings = new HashMap<>(trust());
         settings.putAll(Map.of("ssl.keystore.type", "PEM", "ssl.keystore.location", key.toString()));
         return settings;

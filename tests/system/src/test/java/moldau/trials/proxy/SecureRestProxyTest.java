@@ -14,7 +14,7 @@ import java.util.Map;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -79,7 +79,7 @@ class SecureRestProxyTest {
                 "share.coordinator.state.topic.num.partitions=1", "share.coordinator.state.topic.min.isr=1",
                 "share.coordinator.state.topic.replication.factor=1",
                 "moldau.rest.listeners=https://127.0.0.1:" + port));
-        lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
+        lines.addAll(Pems.lines(pems.identity(Spec.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).with(HEAP).start(lines.toArray(String[]::new));
         node.awaitLine("The REST proxy is at");
         asAdmin = new HashMap<>(pems.trust());

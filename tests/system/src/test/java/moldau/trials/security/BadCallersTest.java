@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
 import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
@@ -72,8 +72,8 @@ class BadCallersTest {
         private Map<String, String> identity() {
             Map<String, String> own = switch (this) {
                 case WITHOUT -> Map.of();
-                case EXPIRED -> ours.identity(Wish.of("CN=late").expired());
-                case FOREIGN -> strangers.identity(Wish.of("CN=node", "127.0.0.1"));
+                case EXPIRED -> ours.identity(Spec.of("CN=late").expired());
+                case FOREIGN -> strangers.identity(Spec.of("CN=node", "127.0.0.1"));
                 case SELF_SIGNED -> selfSigned("CN=self");
             };
             var settings = new HashMap<>(own);
@@ -118,9 +118,9 @@ class BadCallersTest {
                 "listener.name.users.plain.sasl.jaas.config=" + MODULE
                         + "plain.PlainLoginModule required username=\"node\" password=\"canary-of-nodes\" user_bob=\""
                         + SECRET + "\";"));
-        lines.addAll(Pems.lines(ours.identity(Wish.of("CN=node", "127.0.0.1"))));
-        key(lines, "late", ours.identity(Wish.of("CN=old", "127.0.0.1").expired()));
-        key(lines, "elsewhere", ours.identity(Wish.of("CN=elsewhere", "10.1.2.3")));
+        lines.addAll(Pems.lines(ours.identity(Spec.of("CN=node", "127.0.0.1"))));
+        key(lines, "late", ours.identity(Spec.of("CN=old", "127.0.0.1").expired()));
+        key(lines, "elsewhere", ours.identity(Spec.of("CN=elsewhere", "10.1.2.3")));
         key(lines, "alone", selfSigned("CN=alone"));
         node = NodeProcess.in(home).start(lines.toArray(String[]::new));
         stayHalfWay();
@@ -132,7 +132,7 @@ class BadCallersTest {
 
     /// Its own authority, which nobody else knows.
     private static Map<String, String> selfSigned(String subject) {
-        var alone = new moldau.base.tls.Authority(Wish.of(subject, "127.0.0.1"));
+        var alone = new moldau.base.tls.Authority(Spec.of(subject, "127.0.0.1"));
         try {
             Path file = Files.writeString(home.resolve(subject.replace("=", "_") + "-alone.pem"),
                     alone.keyPem() + alone.pem());

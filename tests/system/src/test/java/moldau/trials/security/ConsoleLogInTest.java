@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -84,7 +84,7 @@ class ConsoleLogInTest {
                 "connection.failed.authentication.delay.ms=10",
                 "moldau.registry.listeners=" + schemas,
                 "moldau.http.listeners=" + pages));
-        lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
+        lines.addAll(Pems.lines(pems.identity(Spec.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).start(lines.toArray(String[]::new));
         var settings = new HashMap<>(pems.trust());
         settings.putAll(Map.of("bootstrap.servers", brokers, "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN",

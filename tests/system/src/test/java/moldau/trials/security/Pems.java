@@ -22,7 +22,7 @@ public record Pems(Authority authority, Path dir) {
     }
 
     /// The same with a certificate and a key of its own.
-    public Map<String, String> identity(Authority.Wish wish) {
+    public Map<String, String> identity(Authority.Spec wish) {
         var settings = new HashMap<>(trust());
         settings.put("ssl.keystore.type", "PEM");
         settings.put("ssl.keystore.location", file(wish.subject().replaceAll("\\W", "_") + ".pem",

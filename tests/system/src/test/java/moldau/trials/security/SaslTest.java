@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.client.Refused;
 import moldau.trials.node.NodeProcess;
 import moldau.trials.nodes.FreePort;
@@ -81,7 +81,7 @@ class SaslTest {
         for (String each : List.of("controller", "sasl_plaintext", "sasl_ssl")) {
             lines.add("listener.name." + each + ".plain.sasl.jaas.config=" + users);
         }
-        lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
+        lines.addAll(Pems.lines(pems.identity(Spec.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).start(lines.toArray(String[]::new));
         try (Admin admin = Admin.create(theirs(plain, "PLAIN", "admin", CANARY))) {
             admin.createTopics(List.of(new NewTopic("safe", 1, (short) 1))).all().get();

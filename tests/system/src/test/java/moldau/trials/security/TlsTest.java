@@ -24,7 +24,7 @@ import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.base.tls.TlsEngines;
 import moldau.base.tls.TlsIdentity;
 import moldau.client.Consumer;
@@ -76,7 +76,7 @@ class TlsTest {
                 "controller.quorum.bootstrap.servers=127.0.0.1:" + controllers,
                 "listener.security.protocol.map=CONTROLLER:SSL,SSL:SSL",
                 "security.inter.broker.protocol=SSL"));
-        lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
+        lines.addAll(Pems.lines(pems.identity(Spec.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).start(lines.toArray(String[]::new));
     }
 

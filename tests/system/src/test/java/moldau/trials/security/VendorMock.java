@@ -90,7 +90,7 @@ final class VendorMock implements AutoCloseable {
     }
 
     private static SSLContext tls(Authority authority) throws IOException, GeneralSecurityException {
-        Authority.Issued own = authority.issue(Authority.Wish.of("CN=provider", "127.0.0.1"));
+        Authority.Issued own = authority.issue(Authority.Spec.of("CN=provider", "127.0.0.1"));
         var store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setKeyEntry("own", own.keys().getPrivate(), new char[0], new Certificate[] {own.certificate()});

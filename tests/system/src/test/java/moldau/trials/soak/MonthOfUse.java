@@ -100,7 +100,7 @@ class MonthOfUse {
 
     /// Classes that fill up for a time that no setting shortens. Their instances are counted from that time on.
     private static final Map<String, Duration> FILLING = Map.of(
-            "moldau.base.metrics.Spread", Duration.ofMinutes(4),
+            "moldau.base.metrics.HistogramSnapshot", Duration.ofMinutes(4),
             "moldau.server.watch.Findings$Past", Duration.ofHours(1),
             "moldau.history.Measured", Duration.ofMinutes(10),
             "moldau.client.net.Leaders$Topic", Duration.ofMinutes(10));

@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 import moldau.client.Consumer;
 import moldau.client.Groups;
 import moldau.client.Received;
-import moldau.streams.engine.group.Census;
+import moldau.streams.engine.group.GroupInstances;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,7 +96,7 @@ class KillingTest {
         Set<String> now = new HashSet<>();
         for (Groups.Participant each : group.all()) now.add(each.clientId());
         boolean isNew = group.state().equals("Stable") && now.size() == processes.length && !now.equals(members);
-        if (!isNew || Census.of(group.all()).tasks().size() < TASKS) return false;
+        if (!isNew || GroupInstances.of(group.all()).tasks().size() < TASKS) return false;
         long ready = 0;
         for (Path each : logs) ready += last(each, CountingProcess.READY);
         if (ready < 2 * TASKS) return false;

@@ -19,7 +19,7 @@ import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.Producer;
-import moldau.streams.engine.group.Census;
+import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.processor.TaskId;
 import moldau.trials.node.NodeProcess;
 import org.junit.jupiter.api.AfterEach;
@@ -167,8 +167,8 @@ class StateBenchmark {
                 seconds(load.takeLongestPauseMs(others::contains)));
     }
 
-    private List<Census.Process> members() {
-        return Census.of(lab.admin().groups().participants(APPLICATION).all()).processes();
+    private List<GroupInstances.Process> members() {
+        return GroupInstances.of(lab.admin().groups().participants(APPLICATION).all()).processes();
     }
 
     private Started deployed(int number) throws IOException {

@@ -59,7 +59,7 @@ class StalledStoreTest {
     }
 
     private ServerSocket listen() throws Exception {
-        Authority.Issued issued = authority.issue(Authority.Wish.of("CN=store", "127.0.0.1"));
+        Authority.Issued issued = authority.issue(Authority.Spec.of("CN=store", "127.0.0.1"));
         KeyStore keys = KeyStore.getInstance("JKS");
         keys.load(null, null);
         keys.setKeyEntry("store", issued.keys().getPrivate(), PASSWORD, new Certificate[] {issued.certificate()});

@@ -24,27 +24,27 @@ import moldau.wire.Errors;
 /// Page views wait in memory until the commit, so that no transaction is open while a slow input is read.
 final class LogCheckpoint implements AutoCloseable {
     /// A log's committed position: the last imported line, and the fingerprints of some earlier lines.
-    record Mark(long offset, long number, long checksum, List<Landmark> landmarks) {
+    record Mark(long offset, long number, long checksum, List<LineFingerprint> landmarks) {
         static Mark parse(String text) {
             String[] parts = text.split(" ");
             return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
-                    Arrays.stream(parts).skip(3).map(Landmark::parse).toList());
+                    Arrays.stream(parts).skip(3).map(LineFingerprint::parse).toList());
         }
 
         String text() {
             var text = new StringBuilder(offset + " " + number + " " + checksum);
-            for (Landmark each : landmarks) text.append(' ').append(each.text());
+            for (LineFingerprint each : landmarks) text.append(' ').append(each.text());
             return text.toString();
         }
 
-        List<Landmark> withLastLine() {
-            var last = new Landmark(offset, number, checksum, Landmark.NO_REQUEST);
+        List<LineFingerprint> withLastLine() {
+            var last = new LineFingerprint(offset, number, checksum, LineFingerprint.NO_REQUEST);
             return Stream.concat(landmarks.stream(), Stream.of(last)).toList();
         }
 
         /// Returns whether a line matches its fingerprint. For the last imported line a prefix is enough, because it
         /// may have come from a truncated copy.
-        boolean matches(Landmark landmark, LineInput.Line line) {
+        boolean matches(LineFingerprint landmark, LineInput.Line line) {
             return landmark.matches(line) || landmark.number() == number && line.beginsWith(checksum);
         }
     }
@@ -60,7 +60,7 @@ final class LogCheckpoint implements AutoCloseable {
     private final LogImport.Target target;
     private final String log;
     private final List<Event> waiting = new ArrayList<>();
-    private final List<Landmark> landmarks = new ArrayList<>();
+    private final List<LineFingerprint> landmarks = new ArrayList<>();
     private long waitingBytes;
     private Producer producer;
     private Mark mark;
@@ -102,9 +102,9 @@ final class LogCheckpoint implements AutoCloseable {
 
     /// Stores the line's fingerprint if it is one of the first lines, or the line count has doubled since the last one.
     void pass(LineInput.Line line) {
-        boolean isDue = landmarks.isEmpty() || line.number() <= Landmark.EVERY_LINE_UNTIL
+        boolean isDue = landmarks.isEmpty() || line.number() <= LineFingerprint.EVERY_LINE_UNTIL
                 || line.number() >= 2 * landmarks.getLast().number();
-        if (isDue && line.isComplete()) landmarks.add(Landmark.of(line));
+        if (isDue && line.isComplete()) landmarks.add(LineFingerprint.of(line));
     }
 
     boolean isFull() {

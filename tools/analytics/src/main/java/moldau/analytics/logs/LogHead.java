@@ -97,14 +97,14 @@ final class LogHead {
     /// @throws IOException if this is an edited copy of that log, which would be counted twice
     boolean differsFrom(LogCheckpoint.Mark mark) throws IOException {
         if (mark == null) return false;
-        for (Landmark each : mark.withLastLine()) {
+        for (LineFingerprint each : mark.withLastLine()) {
             Line line = lines.get(each.number());
             // A copy can end early, and within a line.
             if (each.number() > last().number() || line != null && !line.isComplete()) return false;
             if (line != null && mark.matches(each, line)) continue;
             // Release 0.4.0 stored only a log's last line, which cannot tell another log from an edited copy.
             boolean isStartKnown = !mark.landmarks().isEmpty()
-                    && mark.landmarks().getFirst().number() <= Landmark.EVERY_LINE_UNTIL;
+                    && mark.landmarks().getFirst().number() <= LineFingerprint.EVERY_LINE_UNTIL;
             boolean isCopy = !isStartKnown || sharesRequests(mark, each.number()) || hasOtherAddresses(mark);
             if (isCopy) throw editedCopy(each.number());
             return true;
@@ -113,8 +113,8 @@ final class LogHead {
     }
 
     private boolean sharesRequests(LogCheckpoint.Mark mark, long firstDifference) {
-        Set<Long> known = mark.withLastLine().stream().map(Landmark::check).collect(Collectors.toSet());
-        List<Line> ofPeople = lines.values().stream().limit(2L * Landmark.EVERY_LINE_UNTIL)
+        Set<Long> known = mark.withLastLine().stream().map(LineFingerprint::check).collect(Collectors.toSet());
+        List<Line> ofPeople = lines.values().stream().limit(2L * LineFingerprint.EVERY_LINE_UNTIL)
                 .filter(LogHead::isByPerson).toList();
         List<Long> all = checks(ofPeople, 0);
         List<Long> later = checks(ofPeople, firstDifference);
@@ -126,14 +126,15 @@ final class LogHead {
     /// Returns whether this is the imported log with masked addresses. Many sites mask them on rotation, which changes
     /// every line.
     private boolean hasOtherAddresses(LogCheckpoint.Mark mark) {
-        Set<Long> known = mark.landmarks().stream().map(Landmark::request).collect(Collectors.toSet());
-        return lines.values().stream().filter(each -> isByPerson(each) && known.contains(Landmark.of(each).request()))
+        Set<Long> known = mark.landmarks().stream().map(LineFingerprint::request).collect(Collectors.toSet());
+        return lines.values().stream()
+                .filter(each -> isByPerson(each) && known.contains(LineFingerprint.of(each).request()))
                 .map(each -> AccessLogLine.parse(each.text()).page().path()).distinct().count() >= SHARED_PAGES_MAX;
     }
 
     private static List<Long> checks(List<Line> lines, long from) {
-        return lines.stream().filter(each -> each.number() >= from).map(each -> Landmark.of(each).check()).distinct()
-                .toList();
+        return lines.stream().filter(each -> each.number() >= from).map(each -> LineFingerprint.of(each).check())
+                .distinct().toList();
     }
 
     private static boolean isByPerson(Line line) {

@@ -124,7 +124,7 @@ public final class LogImport implements AutoCloseable {
     /// @return false if the input ends before that line, as an older copy of the log does
     private boolean resume(LineInput input, Line current, boolean isGrowing) throws IOException {
         Line line = current;
-        for (Landmark each : checkpoint.mark().withLastLine()) {
+        for (LineFingerprint each : checkpoint.mark().withLastLine()) {
             if (each.number() <= line.number()) continue;
             // A followed log is read every second, so it is skipped by byte offset. A copy may have other line endings,
             // so its lines are counted.

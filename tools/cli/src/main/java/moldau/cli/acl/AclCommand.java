@@ -17,10 +17,10 @@ import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.state.access.AclSubject;
 import moldau.state.access.Authorizer;
 import moldau.state.access.UserGroups;
 import moldau.state.access.Verdict;
-import moldau.state.access.Whom;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.Acls;
 import moldau.status.AclFlaws;
@@ -128,14 +128,14 @@ public final class AclCommand {
                 .value("--member-of", "group", "a group in the user's token; repeat the option for each group"), words);
         if (given == null) return Exit.OK;
         List<Acl> asked = rules(given, Acl.ANY);
-        var whom = new Whom(asked.getFirst().principal(), Addresses.forAcl(given.get("--host", "")),
+        var subject = new AclSubject(asked.getFirst().principal(), Addresses.forAcl(given.get("--host", "")),
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
             checkCanMatch(terminal, cluster.admin(), asked.getFirst());
             var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
-                Verdict verdict = authorizer.decide(whom, AclOperation.of(each.operation()),
+                Verdict verdict = authorizer.decide(subject, AclOperation.of(each.operation()),
                         ResourceType.of(each.resourceType()), each.resourceName());
                 mayAll &= verdict.isAllowed();
                 terminal.out().println((verdict.isAllowed() ? "yes: " : "no: ") + why(verdict));

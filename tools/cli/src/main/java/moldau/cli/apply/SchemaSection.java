@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.store.SubjectNames;
-import moldau.status.BrokerMake;
+import moldau.status.BrokerVendor;
 
 /// The `schemas` section of a cluster file: compatibility levels, and the schema versions that subjects must have.
 final class SchemaSection implements FileSection {
@@ -52,7 +52,7 @@ final class SchemaSection implements FileSection {
         scopes.keySet().forEach(rehearsal::setLevel);
         scopes.keySet().forEach(rehearsal::registerAll);
         if (prunes) section.find(SUBJECTS).filter(YamlValue::isMap).ifPresent(rehearsal::deleteUnlisted);
-        if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && BrokerMake.isOtherKafka(cluster.admin())) {
+        if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && BrokerVendor.isOtherKafka(cluster.admin())) {
             throw section.problem("these brokers have no built-in schema registry: name one with --registry");
         }
         return rehearsal.plan();

@@ -86,7 +86,7 @@ public final class HistoryCommand {
         Path data = data(given, terminal.environment());
         var history = new NodeHistory(data);
         var command = new HistoryCommand(terminal.out(), zone, given.has("--output"));
-        NodeHistory.Course course = history.course(of, fromMs, toMs, STEPS, nowMs);
+        NodeHistory.TimeSeries course = history.course(of, fromMs, toMs, STEPS, nowMs);
         if (course.samples().stream().allMatch(HistorySample::isEmpty)) throw command.nothing(of, data, fromMs, toMs);
         command.course(of, data, course);
         if (of == Measured.NODE) {
@@ -156,7 +156,7 @@ public final class HistoryCommand {
         return kind.name().toLowerCase(Locale.ROOT);
     }
 
-    private void course(Measured of, Path data, NodeHistory.Course course) {
+    private void course(Measured of, Path data, NodeHistory.TimeSeries course) {
         if (isJson) {
             for (HistorySample each : course.samples()) {
                 Json row = new Json().begin().put("at", Instant.ofEpochMilli(each.atMs()).toString())

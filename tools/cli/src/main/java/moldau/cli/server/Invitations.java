@@ -27,7 +27,7 @@ import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 
 /// Serves joining nodes: in exchange for a single-use token, each gets a certificate and the shared settings. The port
 /// is open only until the last token is used or has expired.
@@ -87,7 +87,7 @@ final class Invitations implements AutoCloseable {
     }
 
     private SSLContext context(String host) throws GeneralSecurityException, IOException {
-        Issued own = authority.issue(Wish.of("CN=invitations", host));
+        Issued own = authority.issue(Spec.of("CN=invitations", host));
         KeyStore keys = KeyStore.getInstance("PKCS12");
         keys.load(null, null);
         keys.setKeyEntry("key", own.keys().getPrivate(), NO_PASSWORD,

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
-import moldau.base.tls.Authority.Wish;
+import moldau.base.tls.Authority.Spec;
 import moldau.broker.config.AuditSettings;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NewUser;
@@ -138,16 +138,16 @@ final class Securing {
     }
 
     /// Describes a node certificate to issue. It is backdated by a day to tolerate clock skew.
-    static Wish wish(String subject, List<String> hosts) {
+    static Spec wish(String subject, List<String> hosts) {
         Instant now = Instant.now();
         List<String> all = Stream.concat(hosts.stream(), Stream.of("127.0.0.1", "localhost")).distinct().toList();
-        return new Wish(subject, all, now.minus(Duration.ofDays(1)), now.plus(YEARS_10));
+        return new Spec(subject, all, now.minus(Duration.ofDays(1)), now.plus(YEARS_10));
     }
 
     /// Creates and saves the CA and this node's certificate, and returns the CA's certificate as PEM.
     private String certificates(String host) {
         Instant now = Instant.now();
-        var authority = new Authority(new Wish("CN=Moldau CA", List.of(), now.minus(Duration.ofDays(1)),
+        var authority = new Authority(new Spec("CN=Moldau CA", List.of(), now.minus(Duration.ofDays(1)),
                 now.plus(YEARS_10)));
         Issued node = authority.issue(wish("CN=" + NODES, List.of(host)));
         SecretFile.write(folder.resolve("ca.key"), authority.keyPem());

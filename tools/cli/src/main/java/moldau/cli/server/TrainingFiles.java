@@ -90,7 +90,7 @@ final class TrainingFiles {
     }
 
     private Path keystore() throws IOException {
-        Authority.Issued issued = authority.issue(Authority.Wish.of("CN=127.0.0.1", "127.0.0.1"));
+        Authority.Issued issued = authority.issue(Authority.Spec.of("CN=127.0.0.1", "127.0.0.1"));
         Path file = directory.resolve("node.p12");
         try (OutputStream out = Files.newOutputStream(file)) {
             KeyStore store = KeyStore.getInstance("PKCS12");

@@ -13,7 +13,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Groups;
 import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
-import moldau.streams.engine.group.Census;
+import moldau.streams.engine.group.GroupInstances;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -22,7 +22,7 @@ import moldau.wire.message.MetadataResponse;
 /// @param state the group's state, such as `Stable`
 /// @param census the instances and their tasks; empty while a classic group is not stable
 /// @param topics the full names of the internal topics
-record RunningApplication(String id, String state, Census census, SortedSet<String> topics) {
+record RunningApplication(String id, String state, GroupInstances census, SortedSet<String> topics) {
     private static final String STREAMS = "streams";
 
     /// Returns the applications that are running or still have internal topics, sorted by id.
@@ -71,13 +71,13 @@ record RunningApplication(String id, String state, Census census, SortedSet<Stri
         try {
             if (groups.get(id).equals(STREAMS)) {
                 StreamsGroups.Running group = admin.streams().describe(id);
-                return new RunningApplication(id, group.group().groupState(), Census.of(group), own);
+                return new RunningApplication(id, group.group().groupState(), GroupInstances.of(group), own);
             }
             Groups.Participants group = admin.participants(id);
-            boolean isStreams = group.assignor().equals(Census.ASSIGNOR);
+            boolean isStreams = group.assignor().equals(GroupInstances.ASSIGNOR);
             if (!isStreams && (own.isEmpty() || !group.assignor().isEmpty())) return null;
             return new RunningApplication(id, group.state(),
-                    Census.of(isStreams ? group.all() : List.of()), own);
+                    GroupInstances.of(isStreams ? group.all() : List.of()), own);
         } catch (Malformed strange) {
             throw Failure.of(Exit.FAILED, "M-2041 UNREADABLE_GROUP", "the members of '" + id
                     + "' cannot be read: " + strange.getMessage());

@@ -13,8 +13,8 @@ import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.streams.engine.group.Announcement;
-import moldau.streams.engine.group.Census;
-import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.group.GroupInstances;
+import moldau.streams.engine.task.RestoreStatus;
 
 /// `moldau stream describe NAME`: the instances of an application, its sub-topologies, and with
 /// `--tasks` each of its tasks.
@@ -49,7 +49,7 @@ final class StreamDescribe {
     }
 
     private static void summary(Terminal terminal, ClusterClients cluster, RunningApplication application, int tasks) {
-        Census census = application.census();
+        GroupInstances census = application.census();
         terminal.out().println(application.id() + ": " + application.state() + ", instances "
                 + census.processes().size() + ", threads " + census.threads() + ", tasks " + tasks
                 + ", lag " + InputLag.of(TaskRow.inputs(cluster, application).values()));
@@ -62,12 +62,12 @@ final class StreamDescribe {
     private static void filling(Terminal terminal, List<TaskRow> tasks) {
         List<TaskRow> waiting = tasks.stream().filter(each -> each.filling() != null).toList();
         if (waiting.isEmpty()) return;
-        Filling sum = new Filling(waiting.stream().mapToLong(each -> each.filling().left()).sum(),
+        RestoreStatus sum = new RestoreStatus(waiting.stream().mapToLong(each -> each.filling().left()).sum(),
                 waiting.stream().mapToLong(each -> each.filling().all()).sum());
         LongSummaryStatistics ms = waiting.stream().mapToLong(each -> each.filling().leftMs()).summaryStatistics();
         terminal.out().println(String.format(Locale.ROOT, "restoring: %d%% of the state of %d tasks, %,d of %,d"
                 + " records are left", sum.percent(), waiting.size(), sum.left(), sum.all()));
-        if (ms.getMin() != Filling.UNKNOWN) terminal.out().println("time left: " + TaskMove.time(ms.getMax()));
+        if (ms.getMin() != RestoreStatus.UNKNOWN) terminal.out().println("time left: " + TaskMove.time(ms.getMax()));
     }
 
     private static void moves(Terminal terminal, List<TaskMove> moves) {
@@ -78,14 +78,14 @@ final class StreamDescribe {
             String from = each.from() == null ? "-" : place(each.from())
                     + (each.from().announcement().mood() == Announcement.Mood.LEAVING ? " (leaving)" : "");
             table.row(each.task(), from, place(each.to()), each.left(),
-                    TaskMove.time(each.filling() == null ? Filling.UNKNOWN : each.filling().leftMs()));
+                    TaskMove.time(each.filling() == null ? RestoreStatus.UNKNOWN : each.filling().leftMs()));
         }
         table.print(terminal.out());
     }
 
-    private static void instances(Terminal terminal, Census census) {
+    private static void instances(Terminal terminal, GroupInstances census) {
         var table = new Table("INSTANCE", "HOST", "ENDPOINT", "THREADS", "RUNS", "COPIES");
-        for (Census.Process each : census.processes()) {
+        for (GroupInstances.Process each : census.processes()) {
             table.row(each.id(), each.host(), each.endpoint().isEmpty() ? "-" : each.endpoint(), each.threads(),
                     each.active().size(), each.standby().size());
         }
@@ -115,7 +115,7 @@ final class StreamDescribe {
         table.print(terminal.out());
     }
 
-    private static String place(Census.Process process) {
+    private static String place(GroupInstances.Process process) {
         return process.endpoint().isEmpty() ? process.id().toString() : process.endpoint();
     }
 
@@ -125,19 +125,19 @@ final class StreamDescribe {
                 .put("instance", task.runner().id().toString()).put("host", task.runner().host())
                 .put("endpoint", task.runner().endpoint().isEmpty() ? null : task.runner().endpoint());
         json.beginList("copies");
-        for (Census.Process each : task.copies()) json.add(each.id().toString());
+        for (GroupInstances.Process each : task.copies()) json.add(each.id().toString());
         json.endList().put("lag", InputLag.of(task.inputs()).records());
         if (task.filling() != null) {
             json.put("restoreLeft", task.filling().left()).put("restoreAll", task.filling().all());
-            if (task.filling().leftMs() != Filling.UNKNOWN) json.put("restoreLeftMs", task.filling().leftMs());
+            if (task.filling().leftMs() != RestoreStatus.UNKNOWN) json.put("restoreLeftMs", task.filling().leftMs());
         }
         moves.stream().filter(each -> each.task().equals(task.id())).findFirst().ifPresent(move -> {
             json.put("movesTo", move.to().id().toString());
-            Filling filling = move.filling();
+            RestoreStatus filling = move.filling();
             if (filling == null) return;
             json.put("moveLeft", filling.left()).put("moveAll", filling.all())
                     .put("moveUnit", filling.areBytes() ? "bytes" : "records");
-            if (filling.leftMs() != Filling.UNKNOWN) json.put("moveLeftMs", filling.leftMs());
+            if (filling.leftMs() != RestoreStatus.UNKNOWN) json.put("moveLeftMs", filling.leftMs());
         });
         json.beginList("inputs");
         for (GroupRow each : task.inputs()) {

@@ -9,31 +9,31 @@ import java.util.Map;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.ProgressLine;
 import moldau.client.Refused;
-import moldau.streams.engine.group.Census;
-import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.engine.task.MoveNote;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
 
 /// A task whose state is being copied to the instance that will run it.
 ///
 /// @param from the instance that runs the task meanwhile; null if none does
 /// @param filling the progress of the copy; null if the new instance has not reported any
-record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling filling) {
+record TaskMove(TaskId task, GroupInstances.Process from, GroupInstances.Process to, RestoreStatus filling) {
     static List<TaskMove> of(ClusterClients cluster, RunningApplication application) {
-        Map<TaskId, Filling> noted = noted(cluster, application.id());
-        List<Census.Process> processes = application.census().processes();
+        Map<TaskId, RestoreStatus> noted = noted(cluster, application.id());
+        List<GroupInstances.Process> processes = application.census().processes();
         List<TaskMove> moves = new ArrayList<>();
-        for (Census.Process to : processes) {
+        for (GroupInstances.Process to : processes) {
             for (TaskId task : to.coming()) {
-                Census.Process from =
+                GroupInstances.Process from =
                         processes.stream().filter(each -> each.active().containsKey(task)).findFirst().orElse(null);
                 moves.add(new TaskMove(task, from, to, noted.remove(task)));
             }
         }
         // A task may have been given to an instance that fetches a snapshot first.
-        for (Census.Process to : processes) {
+        for (GroupInstances.Process to : processes) {
             for (TaskId task : to.active().keySet()) {
-                Filling filling = noted.get(task);
+                RestoreStatus filling = noted.get(task);
                 if (filling != null && filling.areBytes()) moves.add(new TaskMove(task, null, to, filling));
             }
         }
@@ -41,8 +41,8 @@ record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling fil
         return moves;
     }
 
-    private static Map<TaskId, Filling> noted(ClusterClients cluster, String application) {
-        Map<TaskId, Filling> noted = new HashMap<>();
+    private static Map<TaskId, RestoreStatus> noted(ClusterClients cluster, String application) {
+        Map<TaskId, RestoreStatus> noted = new HashMap<>();
         try {
             cluster.admin().groups().committed(MoveNote.group(application)).forEach((changelog, at) -> {
                 MoveNote note = MoveNote.read(changelog.partition(), at.metadata(), System.currentTimeMillis());
@@ -66,9 +66,9 @@ record TaskMove(TaskId task, Census.Process from, Census.Process to, Filling fil
         return String.format(Locale.ROOT, "%,d of %,d records", filling.left(), filling.all());
     }
 
-    /// Formats the remaining time from [Filling#leftMs], which may be unknown.
+    /// Formats the remaining time from [RestoreStatus#leftMs], which may be unknown.
     static String time(long ms) {
-        if (ms == Filling.UNKNOWN) return "unknown";
+        if (ms == RestoreStatus.UNKNOWN) return "unknown";
         long seconds = Math.ceilDiv(ms, 1_000);
         return seconds < 120 ? seconds + " s" : Math.ceilDiv(seconds, 60) + " min";
     }

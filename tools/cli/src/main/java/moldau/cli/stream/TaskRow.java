@@ -10,21 +10,21 @@ import moldau.cli.group.GroupRow;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.streams.engine.group.Census;
-import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.group.GroupInstances;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
 
 /// A Streams task with its active instance, its standby replicas and its input offsets.
 ///
 /// @param copies the instances that have a standby replica
 /// @param filling the progress of state restoration; null if the task is running
-record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, List<GroupRow> inputs,
-        Filling filling) {
+record TaskRow(TaskId id, GroupInstances.Process runner, List<GroupInstances.Process> copies, List<GroupRow> inputs,
+        RestoreStatus filling) {
     static List<TaskRow> of(ClusterClients cluster, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = inputs(cluster, application);
         Map<TopicPartition, Groups.Committed> committed = cluster.admin().groups().committed(application.id());
         Map<TaskId, TaskRow> rows = new TreeMap<>();
-        for (Census.Process runner : application.census().processes()) {
+        for (GroupInstances.Process runner : application.census().processes()) {
             runner.active().forEach((task, partitions) -> rows.put(task, new TaskRow(task, runner,
                     application.census().processes().stream().filter(each -> each.standby().contains(task)).toList(),
                     partitions.stream().map(inputs::get).toList(), filling(partitions, committed))));
@@ -32,10 +32,10 @@ record TaskRow(TaskId id, Census.Process runner, List<Census.Process> copies, Li
         return new ArrayList<>(rows.values());
     }
 
-    private static Filling filling(
+    private static RestoreStatus filling(
             Collection<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
         return inputs.stream().map(committed::get).filter(Objects::nonNull)
-                .map(each -> Filling.read(each.metadata(), System.currentTimeMillis())).filter(Objects::nonNull)
+                .map(each -> RestoreStatus.read(each.metadata(), System.currentTimeMillis())).filter(Objects::nonNull)
                 .findFirst().orElse(null);
     }
 

@@ -7,7 +7,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
-import moldau.status.Holdup;
+import moldau.status.BlockingTransaction;
 
 /// Prints long-running open transactions for `moldau topic describe`. They block `read_committed` consumers.
 final class HeldBack {
@@ -16,10 +16,10 @@ final class HeldBack {
     /// @param ends the high watermark of each partition
     static void print(PrintStream out, Admin admin, SortedMap<TopicPartition, Long> ends) {
         long nowMs = System.currentTimeMillis();
-        List<Holdup> open;
+        List<BlockingTransaction> open;
         try {
-            open = Holdup.in(admin, Holdup.waiting(admin, ends).keySet()).stream()
-                    .filter(each -> each.silentMs(nowMs) >= Holdup.LONG_MS).toList();
+            open = BlockingTransaction.in(admin, BlockingTransaction.waiting(admin, ends).keySet()).stream()
+                    .filter(each -> each.silentMs(nowMs) >= BlockingTransaction.LONG_MS).toList();
         } catch (Refused mayNotKnow) {
             // A user who may describe a topic may lack the permission to describe its producers.
             return;
@@ -27,13 +27,13 @@ final class HeldBack {
         if (open.isEmpty()) return;
         out.println();
         out.println("Open transactions are blocking read_committed consumers:");
-        for (Holdup each : open) {
+        for (BlockingTransaction each : open) {
             out.println("  partition " + each.partition().partition() + " at " + each.producer().currentTxnStartOffset()
                     + ", for " + each.silentMs(nowMs) / 1_000 + " s, by " + blame(each));
         }
     }
 
-    private static String blame(Holdup open) {
+    private static String blame(BlockingTransaction open) {
         TransactionStates.Described known = open.coordinated();
         if (known != null) {
             String id = known.transaction().transactionalId();

@@ -20,7 +20,7 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.status.Outlook;
+import moldau.status.ClusterOverview;
 
 /// `moldau top`: shows the write rate, the busiest topics and the lagging groups, refreshed every two seconds. It works
 /// with any Kafka cluster, and sends the same requests as the console's lists. BEHIND is the age of a group's oldest
@@ -48,12 +48,13 @@ public final class Top {
 
     private static int look(Terminal terminal, ClusterClients cluster, int lines, boolean isJson, boolean isOnce) {
         cluster.prefer("auto.offset.reset", "earliest");
-        var outlook = new Outlook(cluster::admin, () -> cluster.consumer(Map.of("enable.auto.commit", "false")));
-        outlook.next();
+        var overview =
+                new ClusterOverview(cluster::admin, () -> cluster.consumer(Map.of("enable.auto.commit", "false")));
+        overview.next();
         try (Stopping stopping = Stopping.onSignal()) {
             while (!stopping.isAsked()) {
                 TimeUnit.SECONDS.sleep(EVERY_S);
-                Outlook.Moment now = outlook.next();
+                ClusterOverview.Moment now = overview.next();
                 String text = isJson ? json(now, lines) : text(now, lines);
                 terminal.out().print(isOnce ? text : CLEAR + text);
                 terminal.out().flush();
@@ -65,14 +66,14 @@ public final class Top {
         return Exit.OK;
     }
 
-    private static String json(Outlook.Moment now, int lines) {
+    private static String json(ClusterOverview.Moment now, int lines) {
         var text = new StringBuilder();
-        for (Outlook.Topic each : now.topics().stream().limit(lines).toList()) {
+        for (ClusterOverview.Topic each : now.topics().stream().limit(lines).toList()) {
             text.append(new Json().begin().put("topic", each.name())
                     .put("recordsPerSecond", (long) Math.ceil(each.perSecond()))
                     .put("bytes", each.bytes()).end()).append('\n');
         }
-        for (Outlook.Group each : now.groups().stream().limit(lines).toList()) {
+        for (ClusterOverview.Group each : now.groups().stream().limit(lines).toList()) {
             text.append(new Json().begin().put("group", each.name()).put("state", each.state())
                     .put("lag", each.records()).put("behindMs", each.behindMs())
                     .put("leftMs", each.leftMs()).end()).append('\n');
@@ -80,15 +81,15 @@ public final class Top {
         return text.toString();
     }
 
-    static String text(Outlook.Moment now, int lines) {
+    static String text(ClusterOverview.Moment now, int lines) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         double all = 0;
-        for (Outlook.Topic each : now.topics()) all += each.perSecond();
+        for (ClusterOverview.Topic each : now.topics()) all += each.perSecond();
         out.println(CLOCK.format(Instant.ofEpochMilli(now.atMs())) + " UTC  " + number(all) + " records/s written, "
                 + now.topics().size() + " topics, " + now.groups().size() + " groups, " + now.brokers() + " brokers");
         var topics = new Table("TOPIC", "RECORDS/S", "SIZE");
-        for (Outlook.Topic each : now.topics().stream().limit(lines).toList()) {
+        for (ClusterOverview.Topic each : now.topics().stream().limit(lines).toList()) {
             topics.row(each.name(), number(each.perSecond()), each.bytes() < 0 ? "-" : ProgressLine.size(each.bytes()));
         }
         if (!now.topics().isEmpty()) {
@@ -96,7 +97,7 @@ public final class Top {
             topics.print(out);
         }
         var groups = new Table("GROUP", "BEHIND", "LAG", "LOSES IN", "STATE");
-        for (Outlook.Group each : now.groups().stream().limit(lines).toList()) {
+        for (ClusterOverview.Group each : now.groups().stream().limit(lines).toList()) {
             groups.row(each.name(), span(each.behindMs()), each.records() < 0 ? "-" : each.records(),
                     span(each.leftMs()), each.state());
         }

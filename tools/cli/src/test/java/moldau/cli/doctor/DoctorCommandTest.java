@@ -87,9 +87,9 @@ class DoctorCommandTest {
         var authority = new Authority("CN=Test CA");
         trust = Files.writeString(directory.resolve("ca.pem"), authority.pem()).toString();
         settings.put("ssl.truststore.location", trust);
-        Authority.Wish good = Authority.Wish.of("CN=broker", "127.0.0.1");
+        Authority.Spec good = Authority.Spec.of("CN=broker", "127.0.0.1");
         settings.put("ssl.keystore.location", keystore("broker", authority, good));
-        for (var each : Map.of("MISNAMED", Authority.Wish.of("CN=kafka", "kafka.invalid"), "EXPIRED", good.expired())
+        for (var each : Map.of("MISNAMED", Authority.Spec.of("CN=kafka", "kafka.invalid"), "EXPIRED", good.expired())
                 .entrySet()) {
             settings.put("listener.name." + each.getKey().toLowerCase(Locale.ROOT) + ".ssl.keystore.location",
                     keystore(each.getKey(), authority, each.getValue()));
@@ -108,7 +108,7 @@ class DoctorCommandTest {
         return listeners.keySet().stream().map(text).collect(Collectors.joining(","));
     }
 
-    private static String keystore(String name, Authority authority, Authority.Wish wish) throws IOException {
+    private static String keystore(String name, Authority authority, Authority.Spec wish) throws IOException {
         return Files.writeString(directory.resolve(name + ".pem"), authority.issue(wish).bothPem()).toString();
     }
 
@@ -226,7 +226,7 @@ class DoctorCommandTest {
     @Test
     void theListenerRequiresAClientCertificate() throws IOException {
         assertFails(trusting("MUTUAL"), "bootstrap", "the client has none", "ssl.keystore.location");
-        String foreign = keystore("foreign", new Authority("CN=Other CA"), Authority.Wish.of("CN=client"));
+        String foreign = keystore("foreign", new Authority("CN=Other CA"), Authority.Spec.of("CN=client"));
         assertFails(trusting("MUTUAL", "ssl.keystore.type=PEM", "ssl.keystore.location=" + foreign), "bootstrap",
                 "did not accept this client's", "ssl.truststore.location");
     }

@@ -74,7 +74,7 @@ class PodPreparationTest {
     @Test
     void aCertificateMustCoverEveryAdvertisedName() {
         var certificate = new NodeCertificate(new Authority("CN=ca")
-                .issue(Authority.Wish.of("CN=nodes,O=Shop", "*.pods.shop.svc", "a.example.com")).certificate());
+                .issue(Authority.Spec.of("CN=nodes,O=Shop", "*.pods.shop.svc", "a.example.com")).certificate());
 
         assertEquals("User:CN=nodes,O=Shop", certificate.principal());
         certificate.expectToServe(List.of("moldau-0.pods.shop.svc", "a.example.com"));

@@ -55,7 +55,7 @@ final class ClusterRace {
     static ClusterRace besideApache(RaceFolder folder, PeerJars peers, Race.Size size, ClusterOptions options,
             RaceResults results) {
         return new ClusterRace(List.of(starting(RaceReport.MOLDAU, folder, NodeSoftware.moldau()),
-                starting(Heat.Rival.BROKER.peer, folder, NodeSoftware.apache(peers))), size, options, results);
+                starting(Benchmark.Rival.BROKER.peer, folder, NodeSoftware.apache(peers))), size, options, results);
     }
 
     private static Opener starting(String name, RaceFolder folder, NodeSoftware software) {

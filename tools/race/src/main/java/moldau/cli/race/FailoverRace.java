@@ -68,7 +68,7 @@ final class FailoverRace {
             if (options.hasPeer) round(fault, apache, List.of(theirs));
         }
         return ours.stream().flatMap(client -> client.waits.entrySet().stream().map(each -> new RaceLine(
-                "Failover, " + client.name, Heat.Rival.BROKER.peer, fault.text + ": " + each.getKey(), "s",
+                "Failover, " + client.name, Benchmark.Rival.BROKER.peer, fault.text + ": " + each.getKey(), "s",
                 each.getValue(), theirs.waits.getOrDefault(each.getKey(), List.of()), ""))).toList();
     }
 

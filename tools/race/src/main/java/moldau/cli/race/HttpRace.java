@@ -70,7 +70,7 @@ final class HttpRace {
         }
         String name = "write JSON records of 100 B in batches of 100";
         return List.of(new RaceLine(SECTION, PEER, name, "s for 50,000 records", http.seconds, kafka.seconds, ""),
-                new RaceLine(SECTION, PEER, "CPU of the node", Heat.Unit.RECORD.text, http.cpuMicros,
+                new RaceLine(SECTION, PEER, "CPU of the node", Benchmark.Unit.RECORD.text, http.cpuMicros,
                         kafka.cpuMicros, ""));
     }
 

@@ -67,7 +67,7 @@ final class MirrorRace {
                 return List.of(new RaceLine(SECTION, PEER, "copy 1 KB records in batches of 16 KB", "s of CPU per GB",
                                 ours.secondsPerGigabyte(), theirs.secondsPerGigabyte(), ""),
                         new RaceLine(SECTION, PEER, "from the source's producer to a consumer, at 20 MB/s",
-                                Heat.Unit.P99.text, List.of(ours.lagMs()), List.of(theirs.lagMs()), ""));
+                                Benchmark.Unit.P99.text, List.of(ours.lagMs()), List.of(theirs.lagMs()), ""));
             } finally {
                 RaceFolder.kill(maker);
             }

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import moldau.cli.race.Heat.Rival;
-import moldau.cli.race.Heat.Unit;
+import moldau.cli.race.Benchmark.Rival;
+import moldau.cli.race.Benchmark.Unit;
 
 /// Runs the benchmarks. The two systems alternate round by round, so that background load affects both alike.
 final class Race {
@@ -58,9 +58,9 @@ final class Race {
 
     /// @param racesNodes whether starts and memory of the nodes are wanted
     /// @param racesMirror whether the mirror is compared with MirrorMaker 2
-    void run(List<Heat> heats, boolean racesNodes, boolean racesMirror) throws IOException, InterruptedException {
+    void run(List<Benchmark> heats, boolean racesNodes, boolean racesMirror) throws IOException, InterruptedException {
         if (heats.isEmpty() && !racesNodes && !racesMirror) return;
-        List<Heat> ofBrokers = of(heats, Rival.BROKER);
+        List<Benchmark> ofBrokers = of(heats, Rival.BROKER);
         // These starts also warm up this process's producer and the page cache, for the starts that are measured.
         ours.secondsToFirstRecord(true);
         if (racesNodes || racesMirror || !ofBrokers.isEmpty()) theirs.secondsToFirstRecord(true);
@@ -68,7 +68,7 @@ final class Race {
         libraries(of(heats, Rival.CLIENT));
         librdkafka(of(heats, Rival.LIBRDKAFKA));
         libraries(of(heats, Rival.STREAMS));
-        for (Heat each : of(heats, Rival.RABBIT)) rabbit(each);
+        for (Benchmark each : of(heats, Rival.RABBIT)) rabbit(each);
         if (!ofBrokers.isEmpty()) brokers(ofBrokers, racesNodes);
         if (racesMirror) mirror(!ofBrokers.isEmpty());
     }
@@ -116,7 +116,7 @@ final class Race {
         }
     }
 
-    private void brokers(List<Heat> heats, boolean racesNodes) throws IOException, InterruptedException {
+    private void brokers(List<Benchmark> heats, boolean racesNodes) throws IOException, InterruptedException {
         ours.stop();
         var nodes = new LinkedHashMap<String, RacedNode>();
         for (int loops : LOOPS) {
@@ -140,7 +140,7 @@ final class Race {
         }
     }
 
-    private static List<Heat> of(List<Heat> heats, Rival rival) {
+    private static List<Benchmark> of(List<Benchmark> heats, Rival rival) {
         return heats.stream().filter(each -> each.rival() == rival).toList();
     }
 
@@ -172,7 +172,7 @@ final class Race {
         results.add(new RaceLine(NODE, Rival.BROKER.peer, name, unit, List.of(our), List.of(their), ""));
     }
 
-    private void libraries(List<Heat> heats) throws IOException, InterruptedException {
+    private void libraries(List<Benchmark> heats) throws IOException, InterruptedException {
         if (heats.isEmpty()) return;
         Rival rival = heats.getFirst().rival();
         try (var our = new LoadProcess(folder, "moldau-" + rival.section, ourLoads, LoadClasses.KAFKA_MAIN);
@@ -184,7 +184,7 @@ final class Race {
     }
 
     /// Memory is not compared, because librdkafka runs in a JVM here.
-    private void librdkafka(List<Heat> heats) throws IOException, InterruptedException {
+    private void librdkafka(List<Benchmark> heats) throws IOException, InterruptedException {
         if (heats.isEmpty()) return;
         if (InstalledLibrdkafka.version().isEmpty()) {
             results.leaveOut(ids(heats), "librdkafka is not installed");
@@ -196,7 +196,7 @@ final class Race {
         }
     }
 
-    private void rabbit(Heat heat) throws InterruptedException {
+    private void rabbit(Benchmark heat) throws InterruptedException {
         Optional<Path> script = RabbitNode.installed();
         if (script.isEmpty() || peers.jar(LoadClasses.RABBIT_JAR).isEmpty()) {
             results.leaveOut(heat.id(), script.isEmpty() ? "RabbitMQ is not installed"
@@ -214,13 +214,13 @@ final class Race {
     }
 
     private interface Running {
-        void run(Heat heat) throws IOException, InterruptedException;
+        void run(Benchmark heat) throws IOException, InterruptedException;
     }
 
     /// Runs benchmarks that share a workload process. A failure ends that process, so the remaining ones fail too.
     ///
     /// @return whether all benchmarks ran
-    private boolean runAll(List<Heat> heats, Running running) throws InterruptedException {
+    private boolean runAll(List<Benchmark> heats, Running running) throws InterruptedException {
         for (int i = 0; i < heats.size(); i++) {
             try {
                 running.run(heats.get(i));
@@ -232,29 +232,29 @@ final class Race {
         return true;
     }
 
-    private static String ids(List<Heat> heats) {
-        return String.join(", ", heats.stream().map(Heat::id).toList());
+    private static String ids(List<Benchmark> heats) {
+        return String.join(", ", heats.stream().map(Benchmark::id).toList());
     }
 
-    private List<String> words(Heat heat, RacedNode node) throws IOException {
-        return words(heat, node.address(heat.load().contains(Heat.TLS)));
+    private List<String> words(Benchmark heat, RacedNode node) throws IOException {
+        return words(heat, node.address(heat.load().contains(Benchmark.TLS)));
     }
 
-    private List<String> words(Heat heat, String address) throws IOException {
+    private List<String> words(Benchmark heat, String address) throws IOException {
         var words = new ArrayList<>(heat.load());
         words.addAll(List.of("bootstrap.servers=" + address, "folder=" + folder.folder("state")));
-        if (words.contains(Heat.TLS)) words.addAll(keys.ofClient());
+        if (words.contains(Benchmark.TLS)) words.addAll(keys.ofClient());
         return words;
     }
 
     /// Compares two libraries that work against our broker.
-    private void run(Heat heat, LoadProcess our, LoadProcess their) throws IOException, InterruptedException {
+    private void run(Benchmark heat, LoadProcess our, LoadProcess their) throws IOException, InterruptedException {
         run(heat, List.of(new Side(our, words(heat, ours), our.meter())),
                 new Side(their, words(heat, ours), their.meter()));
     }
 
     /// Adds a line for each of our sides. All are compared with the same rounds of the other system.
-    private void run(Heat heat, List<Side> our, Side their) throws IOException, InterruptedException {
+    private void run(Benchmark heat, List<Side> our, Side their) throws IOException, InterruptedException {
         int count = Math.max(1, (int) (heat.count() * size.scale()));
         List<Side> sides = Stream.concat(our.stream(), Stream.of(their)).toList();
         int[] loads = new int[sides.size()];
@@ -283,7 +283,7 @@ final class Race {
         for (int i = 0; i < loads.length; i++) sides.get(i).load().closeLoad(loads[i]);
     }
 
-    private static double figure(Heat heat, int count, LoadProcess.Round round) {
+    private static double figure(Benchmark heat, int count, LoadProcess.Round round) {
         return heat.unit() == Unit.P99 ? round.figure() : round.cpu().nanos() / heat.unit().nanos / count;
     }
 }

@@ -69,9 +69,9 @@ public final class RaceCommand {
         return !given.has("--only") || given.all("--only").stream().anyMatch(id::startsWith);
     }
 
-    private static List<Heat> heats(Arguments given) {
-        return Heat.ALL.stream().filter(each -> isWanted(given, each.id())
-                && (given.has("--only") || each.rival() != Heat.Rival.LIBRDKAFKA)).toList();
+    private static List<Benchmark> heats(Arguments given) {
+        return Benchmark.ALL.stream().filter(each -> isWanted(given, each.id())
+                && (given.has("--only") || each.rival() != Benchmark.Rival.LIBRDKAFKA)).toList();
     }
 
     /// Whether any benchmark but those of the cluster is wanted.
@@ -80,7 +80,7 @@ public final class RaceCommand {
     }
 
     private static Stream<String> otherIds() {
-        return Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Heat.ALL.stream().map(Heat::id),
+        return Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Benchmark.ALL.stream().map(Benchmark::id),
                 Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each);
     }
 
@@ -179,7 +179,7 @@ public final class RaceCommand {
         race.runFailover(faults(given), failover);
         var method = new ArrayList<String>();
         if (!faults(given).isEmpty()) method.add(RaceMethod.FAILOVER);
-        if (heats(given).stream().anyMatch(each -> each.rival() == Heat.Rival.LIBRDKAFKA)) {
+        if (heats(given).stream().anyMatch(each -> each.rival() == Benchmark.Rival.LIBRDKAFKA)) {
             InstalledLibrdkafka.version().map(RaceMethod::ofLibrdkafka).ifPresent(method::add);
         }
         return method;

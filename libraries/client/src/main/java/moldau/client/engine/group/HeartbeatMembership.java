@@ -43,16 +43,16 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     }
 
     /// The fields of a heartbeat that can change.
-    private record Said(List<String> topics, String expression, List<TopicPartitions> owned) {}
+    private record SentFields(List<String> topics, String expression, List<TopicPartitions> owned) {}
 
     private final ConsumerGroupHeartbeatRequest introduction;
     private final long backoffMs;
     private State state = State.UNSUBSCRIBED;
     private int epoch = JOINS;
     private int tenure;
-    private Said truth = new Said(List.of(), "", List.of());
+    private SentFields truth = new SentFields(List.of(), "", List.of());
     /// The fields as they were last sent, or null if the next heartbeat must include all fields.
-    private Said sentFields;
+    private SentFields sentFields;
     private boolean hasHadExpression;
     /// Whether the coordinator may know this member.
     private boolean isKnown;
@@ -98,7 +98,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
 
     /// @param expression empty for none
     void subscribe(List<String> topics, String expression) {
-        truth = new Said(List.copyOf(topics), expression, truth.owned);
+        truth = new SentFields(List.copyOf(topics), expression, truth.owned);
         hasHadExpression |= !expression.isEmpty();
         if (state == State.UNSUBSCRIBED) state = State.JOINING;
     }
@@ -107,10 +107,10 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     void owns(List<TopicPartitions> owned) {
         if (state != State.IN) return;
         if (!truth.owned.stream().allMatch(each -> keeps(owned, each))) tenure++;
-        truth = new Said(truth.topics, truth.expression, List.copyOf(owned));
+        truth = new SentFields(truth.topics, truth.expression, List.copyOf(owned));
         // Every assignment is acknowledged, even if it changes nothing here. The coordinator may have assigned a
         // partition and revoked it between two polls, and gives it to nobody else until the member reports.
-        if (sentFields != null) sentFields = new Said(sentFields.topics, sentFields.expression, null);
+        if (sentFields != null) sentFields = new SentFields(sentFields.topics, sentFields.expression, null);
     }
 
     private static boolean keeps(List<TopicPartitions> owned, TopicPartitions before) {
@@ -214,7 +214,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
     ConsumerGroupHeartbeatRequest unsubscribe(boolean isBack) {
         boolean wasKnown = isKnown;
         out(State.UNSUBSCRIBED);
-        truth = new Said(List.of(), "", List.of());
+        truth = new SentFields(List.of(), "", List.of());
         return wasKnown ? leaveRequest(isBack) : null;
     }
 
@@ -228,7 +228,7 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         state = next;
         if (next == State.UNSUBSCRIBED) epoch = JOINS;
         tenure++;
-        truth = new Said(truth.topics, truth.expression, List.of());
+        truth = new SentFields(truth.topics, truth.expression, List.of());
         sentFields = null;
         target = null;
         unanswered = null;

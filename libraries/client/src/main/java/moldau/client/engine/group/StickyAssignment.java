@@ -69,11 +69,11 @@ public final class StickyAssignment implements Assignor {
     }
 
     /// A member's previous assignment and its generation.
-    private record Had(List<TopicPartition> partitions, int generation) {
-        static final Had NOTHING = new Had(List.of(), NO_GENERATION);
+    private record Previous(List<TopicPartition> partitions, int generation) {
+        static final Previous NOTHING = new Previous(List.of(), NO_GENERATION);
 
         /// Parses the format of [#userData]. Malformed data counts as no previous assignment.
-        static Had read(byte[] data) {
+        static Previous read(byte[] data) {
             if (data == null) return NOTHING;
             ByteBuffer in = ByteBuffer.wrap(data);
             var partitions = new ArrayList<TopicPartition>();
@@ -88,15 +88,15 @@ public final class StickyAssignment implements Assignor {
                         partitions.add(new TopicPartition(topic, in.getInt()));
                     }
                 }
-                return new Had(partitions, in.hasRemaining() ? in.getInt() : NO_GENERATION);
+                return new Previous(partitions, in.hasRemaining() ? in.getInt() : NO_GENERATION);
             } catch (java.nio.BufferUnderflowException e) {
                 return NOTHING;
             }
         }
     }
 
-    private Had had(Member member) {
-        return isCooperative ? new Had(member.owned(), member.generation()) : Had.read(member.userData());
+    private Previous had(Member member) {
+        return isCooperative ? new Previous(member.owned(), member.generation()) : Previous.read(member.userData());
     }
 
     @Override
@@ -136,7 +136,7 @@ public final class StickyAssignment implements Assignor {
         var owners = new TreeMap<TopicPartition, String>();
         var generations = new TreeMap<TopicPartition, Integer>();
         for (Member each : members) {
-            Had had = had(each);
+            Previous had = had(each);
             for (TopicPartition partition : had.partitions()) {
                 int before = generations.getOrDefault(partition, Integer.MIN_VALUE);
                 if (had.generation() == before) owners.remove(partition);

@@ -52,7 +52,7 @@ final class LeaderSession<R> {
     /// Receives the results of requests, on the program's thread.
     interface Listener<R> {
         /// @param failure null if the broker has accepted the acknowledgements
-        void acknowledged(Handout.Acks<R> acks, Refused failure);
+        void acknowledged(InFlightBatch.Acks<R> acks, Refused failure);
 
         /// A partition has records, or an error.
         void fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row);
@@ -94,14 +94,14 @@ final class LeaderSession<R> {
     /// @param waitMs how long the broker may wait for records, capped at `fetch.max.wait.ms`
     /// @param acks the acknowledgements to piggyback, which must not include renewals
     void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, long waitMs,
-            List<Handout.Acks<R>> acks) {
+            List<InFlightBatch.Acks<R>> acks) {
         if (!at.equals(endpoint)) lose();
         endpoint = at;
-        List<Handout.Acks<R>> sent = sendable(acks, Errors.SHARE_SESSION_NOT_FOUND);
-        var named = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+        List<InFlightBatch.Acks<R>> sent = sendable(acks, Errors.SHARE_SESSION_NOT_FOUND);
+        var named = new LinkedHashMap<TopicIdPartition, List<InFlightBatch.Range>>();
         for (TopicIdPartition each : wanted) if (!known.contains(each)) named.put(each, List.of());
         named.putAll(ranges(sent));
-        var forgotten = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+        var forgotten = new LinkedHashMap<TopicIdPartition, List<InFlightBatch.Range>>();
         for (TopicIdPartition each : known) forgotten.put(each, List.of());
         forgotten.putAll(named);
         forgotten.keySet().removeAll(wanted);
@@ -115,7 +115,8 @@ final class LeaderSession<R> {
     }
 
     private ShareFetchRequest fetchRequest(
-            Map<TopicIdPartition, List<Handout.Range>> named, Map<TopicIdPartition, List<Handout.Range>> forgotten,
+            Map<TopicIdPartition, List<InFlightBatch.Range>> named,
+            Map<TopicIdPartition, List<InFlightBatch.Range>> forgotten,
             int recordsMax, long waitMs) {
         Settings settings = context.settings();
         // The broker may have to load the partitions of a new session before it knows whether they have records.
@@ -135,7 +136,7 @@ final class LeaderSession<R> {
 
     private void fetched(
             int during, ShareFetchResponse answer, Throwable failure, Set<TopicIdPartition> wanted,
-            List<Handout.Acks<R>> sent) {
+            List<InFlightBatch.Acks<R>> sent) {
         if (failure != null || answer.errorCode() != Errors.NONE) {
             failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, false);
             return;
@@ -145,7 +146,7 @@ final class LeaderSession<R> {
         for (var topic : answer.responses()) {
             for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
         }
-        for (Handout.Acks<R> each : sent) {
+        for (InFlightBatch.Acks<R> each : sent) {
             var row = rows.get(Place.of(each.partition()));
             listener.acknowledged(each, row == null ? unanswered(each)
                     : refusal(each, row.acknowledgeErrorCode(), row.acknowledgeErrorMessage()));
@@ -168,8 +169,8 @@ final class LeaderSession<R> {
     ///
     /// @param closes whether to close the session, which releases the member's remaining records
     /// @return a future that completes on the program's thread, after the listener was called
-    CompletableFuture<Void> acknowledge(List<Handout.Acks<R>> acks, boolean closes) {
-        List<Handout.Acks<R>> sent = sendable(acks, Errors.NOT_LEADER_OR_FOLLOWER);
+    CompletableFuture<Void> acknowledge(List<InFlightBatch.Acks<R>> acks, boolean closes) {
+        List<InFlightBatch.Acks<R>> sent = sendable(acks, Errors.NOT_LEADER_OR_FOLLOWER);
         if (epoch == OPENS || sent.isEmpty() && !closes) return CompletableFuture.completedFuture(null);
         var request = new ShareAcknowledgeRequest(context.groupId(), member, closes ? CLOSES : nextEpoch(),
                 sent.stream().anyMatch(it -> !it.renewed().isEmpty()),
@@ -189,7 +190,7 @@ final class LeaderSession<R> {
     }
 
     private void acknowledged(
-            int during, ShareAcknowledgeResponse answer, Throwable failure, List<Handout.Acks<R>> sent) {
+            int during, ShareAcknowledgeResponse answer, Throwable failure, List<InFlightBatch.Acks<R>> sent) {
         if (failure != null || answer.errorCode() != Errors.NONE) {
             failed(during, failure != null ? failure : refusal(answer.errorCode(), answer.errorMessage()), sent, true);
             return;
@@ -198,7 +199,7 @@ final class LeaderSession<R> {
         for (var topic : answer.responses()) {
             for (var row : topic.partitions()) rows.put(new Place(topic.topicId(), row.partitionIndex()), row);
         }
-        for (Handout.Acks<R> each : sent) {
+        for (InFlightBatch.Acks<R> each : sent) {
             var row = rows.get(Place.of(each.partition()));
             if (!each.renewed().isEmpty()) listener.lockedFor(answer.acquisitionLockTimeoutMs());
             listener.acknowledged(each, row == null
@@ -208,19 +209,19 @@ final class LeaderSession<R> {
 
     /// Returns the acknowledgements to send. Without a session they fail instead, because the broker has released their
     /// records.
-    private List<Handout.Acks<R>> sendable(List<Handout.Acks<R>> acks, short error) {
+    private List<InFlightBatch.Acks<R>> sendable(List<InFlightBatch.Acks<R>> acks, short error) {
         if (epoch != OPENS) return acks;
-        for (Handout.Acks<R> each : acks) listener.acknowledged(each, lost(each, error));
+        for (InFlightBatch.Acks<R> each : acks) listener.acknowledged(each, lost(each, error));
         return List.of();
     }
 
     /// @param isCommit whether the request was a ShareAcknowledge, for which Kafka's client reports a lost session as
     ///     NOT_LEADER_OR_FOLLOWER
-    private void failed(int during, Throwable why, List<Handout.Acks<R>> sent, boolean isCommit) {
+    private void failed(int during, Throwable why, List<InFlightBatch.Acks<R>> sent, boolean isCommit) {
         if (during == life) lose();
         short error = why instanceof Refused refused ? refused.code() : Errors.NETWORK_EXCEPTION;
         boolean isLost = error == Errors.SHARE_SESSION_NOT_FOUND || error == Errors.INVALID_SHARE_SESSION_EPOCH;
-        for (Handout.Acks<R> each : sent) {
+        for (InFlightBatch.Acks<R> each : sent) {
             listener.acknowledged(each, isLost
                     ? lost(each, isCommit ? Errors.NOT_LEADER_OR_FOLLOWER : error)
                     : refusal(each, error, why.getMessage()));
@@ -275,16 +276,18 @@ final class LeaderSession<R> {
         return new Uuid(partition.topicId().getMostSignificantBits(), partition.topicId().getLeastSignificantBits());
     }
 
-    private static <R> Map<TopicIdPartition, List<Handout.Range>> ranges(List<Handout.Acks<R>> acks) {
-        var all = new LinkedHashMap<TopicIdPartition, List<Handout.Range>>();
+    private static <R> Map<TopicIdPartition, List<InFlightBatch.Range>> ranges(List<InFlightBatch.Acks<R>> acks) {
+        var all = new LinkedHashMap<TopicIdPartition, List<InFlightBatch.Range>>();
         for (var each : acks) all.computeIfAbsent(each.partition(), _ -> new ArrayList<>()).addAll(each.ranges());
-        for (List<Handout.Range> each : all.values()) each.sort(Comparator.comparingLong(Handout.Range::first));
+        for (List<InFlightBatch.Range> each : all.values()) {
+            each.sort(Comparator.comparingLong(InFlightBatch.Range::first));
+        }
         return all;
     }
 
     private static <T, P> List<T> rows(
-            Map<TopicIdPartition, List<Handout.Range>> all, BiFunction<Uuid, List<P>, T> topic,
-            BiFunction<Integer, List<Handout.Range>, P> partition) {
+            Map<TopicIdPartition, List<InFlightBatch.Range>> all, BiFunction<Uuid, List<P>, T> topic,
+            BiFunction<Integer, List<InFlightBatch.Range>, P> partition) {
         var byTopic = new LinkedHashMap<Uuid, List<P>>();
         all.forEach((each, ranges) ->
                 byTopic.computeIfAbsent(wire(each),
@@ -296,16 +299,16 @@ final class LeaderSession<R> {
         return new Refused(error, "group " + context.groupId(), words);
     }
 
-    private static Refused refusal(Handout.Acks<?> of, short error, String words) {
+    private static Refused refusal(InFlightBatch.Acks<?> of, short error, String words) {
         return error == Errors.NONE ? null : new Refused(error, of.partition().topicPartition().toString(), words);
     }
 
-    private static Refused lost(Handout.Acks<?> of, short error) {
+    private static Refused lost(InFlightBatch.Acks<?> of, short error) {
         return refusal(of, error, "the share session with the broker that delivered these records was lost; they will"
                 + " be delivered again");
     }
 
-    private static Refused unanswered(Handout.Acks<?> of) {
+    private static Refused unanswered(InFlightBatch.Acks<?> of) {
         return refusal(of, Errors.UNKNOWN_SERVER_ERROR,
                 "the broker's response does not mention these acknowledgements");
     }

@@ -16,19 +16,19 @@ import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.message.ShareFetchResponse;
 import moldau.wire.message.ShareFetchResponse.Acquired;
 
-/// Decodes one partition of a ShareFetch response into [Handout]s. Batches arrive whole, so records that were not
-/// acquired are skipped, and acquired offsets without a record become gaps. Unreadable records get a separate handout,
-/// in offset order. This class throws nothing: that would end a poll that holds records of other partitions, and the
-/// next poll would accept those unseen.
+/// Decodes one partition of a ShareFetch response into [InFlightBatch]es. Record batches arrive whole, so records that
+/// were not acquired are skipped, and acquired offsets without a record become gaps. Unreadable records get a separate
+/// [InFlightBatch], in offset order. This class throws nothing: that would end a poll that holds records of other
+/// partitions, and the next poll would accept those unseen.
 final class ShareFetchDecoder<R> {
     private final TopicIdPartition partition;
     private final int broker;
     private final DeliveryShape<R> shape;
     private final boolean checksCrcs;
-    private final List<Handout<R>> handouts = new ArrayList<>();
+    private final List<InFlightBatch<R>> inFlightBatches = new ArrayList<>();
     private final ArrayDeque<Acquired> acquired;
-    private Handout<R> current;
-    /// The offset before which all acquired offsets have been added to a [Handout].
+    private InFlightBatch<R> current;
+    /// The offset before which all acquired offsets have been added to an [InFlightBatch].
     private long next;
 
     private ShareFetchDecoder(
@@ -40,25 +40,25 @@ final class ShareFetchDecoder<R> {
         this.checksCrcs = checksCrcs;
         this.acquired =
                 new ArrayDeque<>(acquired.stream().sorted(Comparator.comparingLong(Acquired::firstOffset)).toList());
-        this.current = new Handout<>(partition, broker);
+        this.current = new InFlightBatch<>(partition, broker);
     }
 
-    static <R> List<Handout<R>> of(
+    static <R> List<InFlightBatch<R>> of(
             TopicIdPartition partition, int broker, ShareFetchResponse.Partition fetched, DeliveryShape<R> shape,
             boolean checksCrcs) {
         var decoder = new ShareFetchDecoder<>(partition, broker, fetched.acquiredRecords(), shape, checksCrcs);
         decoder.unpack(fetched.records());
         decoder.close();
-        return decoder.handouts;
+        return decoder.inFlightBatches;
     }
 
     private void unpack(ByteBuffer bytes) {
         try (var records = shape.needsContent() ? new Records() : Records.withinHeap()) {
             for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
-            acknowledgeUpTo(Long.MAX_VALUE - 1, Handout.GAP);
+            acknowledgeUpTo(Long.MAX_VALUE - 1, InFlightBatch.GAP);
         } catch (Malformed malformed) {
             // The batches after the damage cannot be found, so their records are released for another delivery.
-            fail(Long.MAX_VALUE - 1, Handout.RELEASE, damaged(malformed.getMessage()));
+            fail(Long.MAX_VALUE - 1, InFlightBatch.RELEASE, damaged(malformed.getMessage()));
         }
     }
 
@@ -67,25 +67,25 @@ final class ShareFetchDecoder<R> {
                 || batch.lastOffset() < Math.max(next, acquired.peek().firstOffset())) {
             return;
         }
-        if (!batch.isLegacy()) acknowledgeUpTo(batch.baseOffset() - 1, Handout.GAP);
+        if (!batch.isLegacy()) acknowledgeUpTo(batch.baseOffset() - 1, InFlightBatch.GAP);
         try {
             if (checksCrcs && !batch.isIntact()) throw new Malformed("its checksum is wrong");
             records.over(batch);
             while (shape.needsContent() ? records.next() : records.pass()) take(batch, records);
         } catch (TooLargeToUnpack large) {
-            fail(batch.lastOffset(), Handout.RELEASE,
+            fail(batch.lastOffset(), InFlightBatch.RELEASE,
                     new Refused(Errors.MESSAGE_TOO_LARGE, partition.topicPartition().toString(), large.getMessage()));
         } catch (Malformed malformed) {
-            fail(batch.lastOffset(), Handout.REJECT, damaged(malformed.getMessage()));
+            fail(batch.lastOffset(), InFlightBatch.REJECT, damaged(malformed.getMessage()));
         } catch (RuntimeException | Error ours) {
             // This process lacks the codec or the heap. The batch is sound, so another member may read it.
-            fail(batch.lastOffset(), Handout.RELEASE, ours);
+            fail(batch.lastOffset(), InFlightBatch.RELEASE, ours);
         }
     }
 
     private void take(Batch batch, Records at) {
         long offset = at.offset();
-        acknowledgeUpTo(offset - 1, Handout.GAP);
+        acknowledgeUpTo(offset - 1, InFlightBatch.GAP);
         if (offset < next || acquired.isEmpty() || offset < acquired.peek().firstOffset()) return;
         try {
             current.add(offset, shape.of(partition.topicPartition(), batch, at, acquired.peek().deliveryCount()));
@@ -93,11 +93,11 @@ final class ShareFetchDecoder<R> {
         } catch (Malformed malformed) {
             throw malformed;
         } catch (RuntimeException | Error unreadable) {
-            fail(offset, Handout.RELEASE, unreadable);
+            fail(offset, InFlightBatch.RELEASE, unreadable);
         }
     }
 
-    /// Acknowledges with `type` the acquired offsets up to `last` that are not in a [Handout] yet.
+    /// Acknowledges with `type` the acquired offsets up to `last` that are not in an [InFlightBatch] yet.
     private void acknowledgeUpTo(long last, byte type) {
         while (!acquired.isEmpty() && acquired.peek().firstOffset() <= last) {
             long first = Math.max(next, acquired.peek().firstOffset());
@@ -117,8 +117,8 @@ final class ShareFetchDecoder<R> {
     }
 
     private void close() {
-        if (!current.isEmpty()) handouts.add(current);
-        current = new Handout<>(partition, broker);
+        if (!current.isEmpty()) inFlightBatches.add(current);
+        current = new InFlightBatch<>(partition, broker);
     }
 
     private Refused damaged(String why) {

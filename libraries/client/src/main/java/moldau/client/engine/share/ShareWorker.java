@@ -62,14 +62,14 @@ public final class ShareWorker<R> {
 
     /// The fetched data before and after decoding, in the order in which polls return it.
     private final ArrayDeque<Fetched> fetched = new ArrayDeque<>();
-    private final ArrayDeque<Handout<R>> unpacked = new ArrayDeque<>();
+    private final ArrayDeque<InFlightBatch<R>> unpacked = new ArrayDeque<>();
     /// What the last poll handed out.
-    private final Map<TopicPartition, Handout<R>> held = new LinkedHashMap<>();
+    private final Map<TopicPartition, InFlightBatch<R>> held = new LinkedHashMap<>();
     /// The records whose locks were renewed, which a poll returns again.
-    private final ArrayDeque<Handout<R>> renewed = new ArrayDeque<>();
-    private final Map<Integer, List<Handout.Acks<R>>> unsent = new TreeMap<>();
+    private final ArrayDeque<InFlightBatch<R>> renewed = new ArrayDeque<>();
+    private final Map<Integer, List<InFlightBatch.Acks<R>>> unsent = new TreeMap<>();
     /// The acknowledgements in flight. Each maps to the results of the commit that waits for it, or to null.
-    private final Map<Handout.Acks<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
+    private final Map<InFlightBatch.Acks<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
     private boolean hasFailureToThrow;
@@ -145,7 +145,7 @@ public final class ShareWorker<R> {
         gather();
         var awaited = new ArrayList<CompletableFuture<Void>>();
         for (LeaderSession<R> each : sessions.values()) {
-            List<Handout.Acks<R>> acks = takeUnsent(each.broker);
+            List<InFlightBatch.Acks<R>> acks = takeUnsent(each.broker);
             // Closing the connection also closes the session, and avoids queueing behind a fetch that waits at the
             // broker.
             if (!isLast || !acks.isEmpty() || !each.isFetching()) awaited.add(each.acknowledge(acks, true));
@@ -170,12 +170,12 @@ public final class ShareWorker<R> {
 
     /// Returns whether every record of the last poll is acknowledged.
     public boolean isDecided() {
-        return held.values().stream().allMatch(Handout::isDecided);
+        return held.values().stream().allMatch(InFlightBatch::isDecided);
     }
 
     /// Accepts the unacknowledged records of the last poll.
     public void acceptRest() {
-        for (Handout<R> each : held.values()) each.decideRest(Handout.ACCEPT);
+        for (InFlightBatch<R> each : held.values()) each.decideRest(InFlightBatch.ACCEPT);
     }
 
     /// Sets or replaces a record's acknowledgement, which the next poll or commit sends.
@@ -184,8 +184,8 @@ public final class ShareWorker<R> {
     /// @param type the protocol's code
     /// @return false if the last poll had no such record, or its acknowledgement was already sent
     public boolean acknowledge(TopicPartition partition, long offset, boolean isRecord, byte type) {
-        Handout<R> handout = held.get(partition);
-        return handout != null && handout.decide(offset, isRecord, type);
+        InFlightBatch<R> inFlightBatch = held.get(partition);
+        return inFlightBatch != null && inFlightBatch.decide(offset, isRecord, type);
     }
 
     /// Returns the next records, and waits up to `timeout` for the first. The previous poll's records must be
@@ -265,21 +265,21 @@ public final class ShareWorker<R> {
                 .anyMatch(it -> !it.renewed().isEmpty());
     }
 
-    /// Takes the records for one poll: whole [Handout]s, at most one per partition, until `max.poll.records` is
+    /// Takes the records for one poll: whole [InFlightBatch]es, at most one per partition, until `max.poll.records` is
     /// reached.
     private Map<TopicPartition, List<R>> take() {
         var taken = new LinkedHashMap<TopicPartition, List<R>>();
-        ArrayDeque<Handout<R>> from = renewed.isEmpty() ? unpacked : renewed;
+        ArrayDeque<InFlightBatch<R>> from = renewed.isEmpty() ? unpacked : renewed;
         int recordsMax = from == renewed
                 ? Integer.MAX_VALUE : context.settings().get(ConsumerSettings.MAX_POLL_RECORDS);
         for (int count = 0; count < recordsMax && (!from.isEmpty() || from == unpacked && unpack()); ) {
-            Handout<R> next = from.peek();
+            InFlightBatch<R> next = from.peek();
             TopicPartition partition = next.partition.topicPartition();
             if (held.containsKey(partition) || next.failure() != null && count > 0) break;
             from.poll();
             List<R> records = next.records();
             if (!topics().contains(partition.topic()) || records.isEmpty() && next.failure() == null) {
-                next.decideRest(Handout.RELEASE);
+                next.decideRest(InFlightBatch.RELEASE);
                 gather(next);
                 continue;
             }
@@ -337,12 +337,12 @@ public final class ShareWorker<R> {
         long deadlineMs = links.nowMs() + timeout.toMillis();
         var results = new HashMap<TopicIdPartition, Refused>();
         gather();
-        List<Handout.Acks<R>> mine = unsent.values().stream().flatMap(List::stream).toList();
-        for (Handout.Acks<R> each : mine) underWay.put(each, results);
+        List<InFlightBatch.Acks<R>> mine = unsent.values().stream().flatMap(List::stream).toList();
+        for (InFlightBatch.Acks<R> each : mine) underWay.put(each, results);
         sendUnsent();
         await(() -> mine.stream().noneMatch(underWay::containsKey), deadlineMs, beforeWait);
         var told = new HashMap<>(results);
-        for (Handout.Acks<R> each : mine) {
+        for (InFlightBatch.Acks<R> each : mine) {
             if (!underWay.containsKey(each)) continue;
             told.put(each.partition(), new Refused(Errors.REQUEST_TIMED_OUT,
                     each.partition().topicPartition().toString(),
@@ -361,17 +361,17 @@ public final class ShareWorker<R> {
     }
 
     private void gather() {
-        for (Handout<R> each : held.values()) gather(each);
+        for (InFlightBatch<R> each : held.values()) gather(each);
     }
 
-    private void gather(Handout<R> handout) {
-        Handout.Acks<R> acks = handout.takeAcks();
-        if (acks != null) unsent.computeIfAbsent(handout.broker, _ -> new ArrayList<>()).add(acks);
+    private void gather(InFlightBatch<R> inFlightBatch) {
+        InFlightBatch.Acks<R> acks = inFlightBatch.takeAcks();
+        if (acks != null) unsent.computeIfAbsent(inFlightBatch.broker, _ -> new ArrayList<>()).add(acks);
     }
 
-    private List<Handout.Acks<R>> takeUnsent(int broker) {
-        List<Handout.Acks<R>> acks = Objects.requireNonNullElse(unsent.remove(broker), List.of());
-        for (Handout.Acks<R> each : acks) underWay.putIfAbsent(each, null);
+    private List<InFlightBatch.Acks<R>> takeUnsent(int broker) {
+        List<InFlightBatch.Acks<R>> acks = Objects.requireNonNullElse(unsent.remove(broker), List.of());
+        for (InFlightBatch.Acks<R> each : acks) underWay.putIfAbsent(each, null);
         return acks;
     }
 
@@ -420,19 +420,19 @@ public final class ShareWorker<R> {
     }
 
     /// Queues renewed records. They are merged by partition, because a poll must return them all but takes only one
-    /// [Handout] per partition.
-    private void handAgain(Handout<R> handout) {
-        for (Handout<R> each : renewed) if (each.absorb(handout)) return;
-        renewed.add(handout);
+    /// [InFlightBatch] per partition.
+    private void handAgain(InFlightBatch<R> inFlightBatch) {
+        for (InFlightBatch<R> each : renewed) if (each.absorb(inFlightBatch)) return;
+        renewed.add(inFlightBatch);
     }
 
     private final class Answers implements LeaderSession.Listener<R> {
         @Override
-        public void acknowledged(Handout.Acks<R> acks, Refused failure) {
+        public void acknowledged(InFlightBatch.Acks<R> acks, Refused failure) {
             Map<TopicIdPartition, Refused> commit = underWay.remove(acks);
             if (commit != null) commit.putIfAbsent(acks.partition(), failure);
             long count = 0;
-            for (Handout.Range each : acks.ranges()) count += each.last() - each.first() + 1;
+            for (InFlightBatch.Range each : acks.ranges()) count += each.last() - each.first() + 1;
             counts.acknowledgements.addAndGet(count);
             if (failure != null) counts.failedAcknowledgements.addAndGet(count);
             else if (!acks.renewed().isEmpty()) handAgain(acks.renewed());

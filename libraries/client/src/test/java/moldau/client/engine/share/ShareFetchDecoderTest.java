@@ -32,11 +32,13 @@ class ShareFetchDecoderTest {
             return at.offset();
         };
 
-        List<Handout<Long>> handouts = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
+        List<InFlightBatch<Long>> inFlightBatches = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
 
-        assertEquals(List.of(List.of(0L), List.of(), List.of(2L)), handouts.stream().map(Handout::records).toList());
-        assertSame(error, handouts.get(1).failure());
-        assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeAcks().ranges());
+        assertEquals(List.of(List.of(0L), List.of(), List.of(2L)),
+                inFlightBatches.stream().map(InFlightBatch::records).toList());
+        assertSame(error, inFlightBatches.get(1).failure());
+        assertEquals(List.of(new InFlightBatch.Range(1, 1, InFlightBatch.RELEASE)),
+                inFlightBatches.get(1).takeAcks().ranges());
     }
 
     /// A poll that holds records of another partition must not end by it, or the next one would accept those unseen.
@@ -66,11 +68,12 @@ class ShareFetchDecoderTest {
             }
         };
 
-        List<Handout<Long>> handouts = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
+        List<InFlightBatch<Long>> inFlightBatches = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
 
-        assertEquals(List.of(List.of(0L), List.of()), handouts.stream().map(Handout::records).toList());
-        assertSame(error, handouts.get(1).failure());
-        assertEquals(List.of(new Handout.Range(1, 2, Handout.RELEASE)), handouts.get(1).takeAcks().ranges());
+        assertEquals(List.of(List.of(0L), List.of()), inFlightBatches.stream().map(InFlightBatch::records).toList());
+        assertSame(error, inFlightBatches.get(1).failure());
+        assertEquals(List.of(new InFlightBatch.Range(1, 2, InFlightBatch.RELEASE)),
+                inFlightBatches.get(1).takeAcks().ranges());
     }
 
     @Test
@@ -82,13 +85,13 @@ class ShareFetchDecoderTest {
             row = row.withRecords(builder.build(Head.DEFAULT));
         }
         DeliveryShape<Long> shape = (_, _, at, _) -> at.offset();
-        Handout<Long> handout = ShareFetchDecoder.of(PARTITION, 1, row, shape, true).getFirst();
+        InFlightBatch<Long> inFlightBatch = ShareFetchDecoder.of(PARTITION, 1, row, shape, true).getFirst();
 
-        handout.decideRest(Handout.ACCEPT);
-        Handout.Acks<Long> acks = handout.takeAcks();
+        inFlightBatch.decideRest(InFlightBatch.ACCEPT);
+        InFlightBatch.Acks<Long> acks = inFlightBatch.takeAcks();
 
-        assertEquals(List.of(new Handout.Range(0, 0, Handout.ACCEPT), new Handout.Range(1, 2, Handout.GAP)),
-                acks.ranges());
+        assertEquals(List.of(new InFlightBatch.Range(0, 0, InFlightBatch.ACCEPT),
+                new InFlightBatch.Range(1, 2, InFlightBatch.GAP)), acks.ranges());
         assertEquals(Set.of(0L, 1L, 2L), acks.offsets());
         assertEquals(1, acks.recordCount());
     }

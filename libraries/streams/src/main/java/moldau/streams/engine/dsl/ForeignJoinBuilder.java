@@ -60,7 +60,7 @@ record ForeignJoinBuilder<K, V, KO, VO, VR>(
         SubscriptionSerde<K> references = new SubscriptionSerde<>(keySerde, topic);
         GraphStep send = processor(graph, List.of(left.at().step()), name(names,
                 "-subscription-registration-processor", PREFIX + "SUBSCRIPTION-REGISTRATION-"),
-                new ForeignSend<>(left.rows(), extractor, isLeft, topic, foreignKeySerde,
+                new SubscriptionSend<>(left.rows(), extractor, isLeft, topic, foreignKeySerde,
                         left.at().valueSerde()));
         GraphStep source = through(graph, List.of(send), topic, "-subscription-registration",
                 new TopologyNode.Writing(NullableSerdes.serializer(foreignKeySerde), references.serializer(),
@@ -73,11 +73,11 @@ record ForeignJoinBuilder<K, V, KO, VO, VR>(
         SubscriptionKeys<KO, K> keys = new SubscriptionKeys<>(foreignKeySerde, keySerde);
         GraphStep receive = processor(graph, List.of(source),
                 name(names, "-subscription-receive", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
-                new ForeignReceive<>(topic, keys, store));
+                new SubscriptionReceive<>(topic, keys, store));
         RowLookup.Source<KO, VO> foreignRows = foreign.rows().lookups();
         GraphStep answer = processor(graph, List.of(receive),
                 name(names, "-subscription-join-foreign", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
-                new ForeignAnswer<KO, VO, K>(foreignRows), foreignRows.stores());
+                new SubscriptionJoin<KO, VO, K>(foreignRows), foreignRows.stores());
         GraphStep update = processor(graph, List.of(foreign.at().step()),
                 name(names, "-foreign-join-subscription", PREFIX + "SUBSCRIPTION-PROCESSOR-"),
                 new ForeignUpdate<>(foreign.rows(), topic, keys, store));
@@ -91,7 +91,7 @@ record ForeignJoinBuilder<K, V, KO, VO, VR>(
         GraphStep resolve = processor(graph, List.of(answered), name(names,
                 "-subscription-response-resolver",
                 PREFIX + "SUBSCRIPTION-RESPONSE-RESOLVER-PROCESSOR-"),
-                new ForeignResolve<>(leftRows, joiner, isLeft, topic, left.at().valueSerde()),
+                new ResponseJoin<>(leftRows, joiner, isLeft, topic, left.at().valueSerde()),
                 leftRows.stores());
         return result(graph, resolve, sources, keySerde);
     }

@@ -3,7 +3,7 @@ package moldau.streams.engine.run;
 import java.util.HashSet;
 import java.util.Set;
 import moldau.client.TopicPartition;
-import moldau.streams.engine.task.Pace;
+import moldau.streams.engine.task.RemainingTime;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 
@@ -43,7 +43,7 @@ final class HeldTask {
     /// Whether the task's restore progress has been published in the metadata of an offset commit.
     boolean hasPublishedProgress;
     /// Measures the restore rate in the current stage.
-    Pace pace = new Pace();
+    RemainingTime pace = new RemainingTime();
 
     HeldTask(TaskId id, StreamTask task, Stage stage, StoreAge age, ChangelogEpochs epochs) {
         this.epochs = epochs;

@@ -10,8 +10,8 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.MoveNote;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
@@ -31,7 +31,7 @@ final class MoveReporter {
     private Thread thread;
     private boolean isOver;
 
-    private record Move(TopicPartition changelog, Filling filling) {}
+    private record Move(TopicPartition changelog, RestoreStatus filling) {}
 
     MoveReporter(Admin admin, String applicationId, HelperThreads helpers) {
         this.helpers = helpers;
@@ -40,7 +40,7 @@ final class MoveReporter {
     }
 
     /// @param changelog the task's first changelog partition, under which the progress is committed
-    synchronized void moving(TaskId task, TopicPartition changelog, Filling filling) {
+    synchronized void moving(TaskId task, TopicPartition changelog, RestoreStatus filling) {
         if (isOver) return;
         moves.put(task, new Move(changelog, filling));
         if (thread == null) thread = helpers.start("moves-" + group, this::report);

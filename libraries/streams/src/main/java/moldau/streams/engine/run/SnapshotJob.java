@@ -26,8 +26,8 @@ import moldau.streams.engine.snapshot.SnapshotFetch;
 import moldau.streams.engine.snapshot.SnapshotOffer;
 import moldau.streams.engine.store.DiskOffsets;
 import moldau.streams.engine.store.Trees;
-import moldau.streams.engine.task.Filling;
-import moldau.streams.engine.task.Pace;
+import moldau.streams.engine.task.RemainingTime;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +54,7 @@ final class SnapshotJob implements Runnable {
     private final Map<String, TopicPartition> changelogs;
     private final Set<TopicPartition> inputs;
     private final long lagAcceptable;
-    private final Pace pace = new Pace();
+    private final RemainingTime pace = new RemainingTime();
     private volatile SnapshotFetch fetch;
     private volatile boolean isCancelled;
     private volatile boolean isDone;
@@ -295,7 +295,7 @@ final class SnapshotJob implements Runnable {
         here += count;
         furthest = Math.max(furthest, here);
         application.moves().moving(task, Collections.min(changelogs.values()),
-                new Filling(all - here, all, true, pace.leftMs(all - here, clock.nowMs())));
+                new RestoreStatus(all - here, all, true, pace.leftMs(all - here, clock.nowMs())));
     }
 
     /// Returns why an offered snapshot should be rejected, or null to accept it.

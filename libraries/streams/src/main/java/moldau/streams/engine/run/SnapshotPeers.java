@@ -7,7 +7,7 @@ import moldau.base.fault.Malformed;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.streams.engine.group.Census;
+import moldau.streams.engine.group.GroupInstances;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +21,7 @@ final class SnapshotPeers {
     private static final long REBALANCE_MS = 3_000;
 
     private final Application application;
-    private List<Census.Process> known = List.of();
+    private List<GroupInstances.Process> known = List.of();
     private boolean isCurrent;
     private long nextDescribeMs = Long.MIN_VALUE;
 
@@ -94,7 +94,7 @@ final class SnapshotPeers {
     }
 
     /// Returns an instance's snapshot address, or null if it advertises no valid one.
-    private static InetSocketAddress address(Census.Process process) {
+    private static InetSocketAddress address(GroupInstances.Process process) {
         String said = process.announcement().snapshots();
         int colon = said.lastIndexOf(':');
         if (colon < 0 || !said.substring(colon + 1).matches("\\d{1,5}")) return null;
@@ -108,7 +108,7 @@ final class SnapshotPeers {
         if (application.world().clock().nowMs() < nextDescribeMs) return;
         isCurrent = false;
         try {
-            List<Census.Process> now = census().processes();
+            List<GroupInstances.Process> now = census().processes();
             isCurrent = !now.isEmpty();
             if (isCurrent) known = now;
         } catch (Refused | Unreachable | Malformed failure) {
@@ -117,15 +117,15 @@ final class SnapshotPeers {
         nextDescribeMs = application.world().clock().nowMs() + DESCRIBE_INTERVAL_MS;
     }
 
-    private Census census() {
+    private GroupInstances census() {
         Groups groups = application.admin().groups();
         if (application.asksForStreamsGroup()) {
             try {
-                return Census.of(groups.streams().describe(application.id()));
+                return GroupInstances.of(groups.streams().describe(application.id()));
             } catch (Refused classic) {
                 LOG.debug("{} may be a classic group all the same: {}", application.id(), classic.getMessage());
             }
         }
-        return Census.of(groups.participants(application.id()).all());
+        return GroupInstances.of(groups.participants(application.id()).all());
     }
 }

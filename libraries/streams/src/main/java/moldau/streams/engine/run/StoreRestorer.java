@@ -20,7 +20,7 @@ import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.task.Cleanup;
-import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
@@ -151,7 +151,7 @@ final class StoreRestorer implements AutoCloseable {
     }
 
     /// Returns a task's restore progress, or null if it is not known yet.
-    Filling filling(HeldTask held) {
+    RestoreStatus filling(HeldTask held) {
         long left = 0;
         long all = 0;
         for (ChangelogRestore each : of(held)) {
@@ -160,7 +160,7 @@ final class StoreRestorer implements AutoCloseable {
             left += lag;
             all += Math.max(0, each.next + lag - each.begunAt);
         }
-        return new Filling(left, all, false, held.pace.leftMs(left, application.world().clock().nowMs()));
+        return new RestoreStatus(left, all, false, held.pace.leftMs(left, application.world().clock().nowMs()));
     }
 
     /// Offsets still to be read; -1 if that is not known.

@@ -23,8 +23,8 @@ import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.run.HeldTask.Stage;
 import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.task.Cleanup;
-import moldau.streams.engine.task.Filling;
-import moldau.streams.engine.task.Pace;
+import moldau.streams.engine.task.RemainingTime;
+import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.engine.topology.SubTopology;
@@ -184,7 +184,7 @@ final class Tasks {
         if (task.isRunning()) task.task.rest();
         task.stage = next;
         task.isPrepared = false;
-        task.pace = new Pace();
+        task.pace = new RemainingTime();
         application.moves().arrived(task.id);
         readers.values().removeIf(each -> each == task);
     }
@@ -340,7 +340,7 @@ final class Tasks {
     void reportMoves(Set<TaskId> coming) {
         for (HeldTask each : held.values()) {
             if (each.stage != Stage.STANDBY || !each.isPrepared || each.task.changelogs().isEmpty()) continue;
-            Filling filling = coming.contains(each.id) ? restorer.filling(each) : null;
+            RestoreStatus filling = coming.contains(each.id) ? restorer.filling(each) : null;
             if (filling == null) application.moves().arrived(each.id);
             else application.moves().moving(each.id, firstChangelog(each), filling);
         }

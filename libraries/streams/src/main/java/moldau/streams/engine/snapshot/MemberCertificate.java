@@ -28,7 +28,7 @@ public final class MemberCertificate {
     private final String fingerprint;
 
     public MemberCertificate() {
-        Authority.Issued issued = new Authority(SUBJECT + " issuer").issue(Authority.Wish.of(SUBJECT));
+        Authority.Issued issued = new Authority(SUBJECT + " issuer").issue(Authority.Spec.of(SUBJECT));
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, null);

@@ -1,12 +1,12 @@
 package moldau.streams.engine.snapshot;
 
-import moldau.streams.engine.task.Filling;
-import moldau.streams.engine.task.Pace;
+import moldau.streams.engine.task.RemainingTime;
+import moldau.streams.engine.task.RestoreStatus;
 
 /// Tracks an outgoing snapshot transfer, to decide whether a closing instance should wait for it. The receiver's task
 /// may be blocked meanwhile, so a transfer that cannot finish in time is abandoned immediately.
 final class SendingProgress {
-    private final Pace pace = new Pace();
+    private final RemainingTime pace = new RemainingTime();
     private long leftBytes;
     private long leftMs;
     private long advancedAtMs;
@@ -25,6 +25,6 @@ final class SendingProgress {
     /// @param timeLeftMs until the instance must have ended
     /// @param patienceMs how long a snapshot may make no progress
     synchronized boolean isWorthWaiting(long nowMs, long timeLeftMs, long patienceMs) {
-        return nowMs - advancedAtMs < patienceMs && (leftMs == Filling.UNKNOWN || leftMs <= timeLeftMs);
+        return nowMs - advancedAtMs < patienceMs && (leftMs == RestoreStatus.UNKNOWN || leftMs <= timeLeftMs);
     }
 }

@@ -47,7 +47,7 @@ public final class Builders {
             KeyValueBytesStoreSupplier supplier, ValueLayout layout, StoreBuild<?> build) {
         KeyValueStore<Bytes, byte[]> inner = supplier.get();
         return build.caching() || build.loggingEnabled()
-                ? new KeptKeyValues(inner, layout, build) : inner;
+                ? new CachingKeyValues(inner, layout, build) : inner;
     }
 
     public static <K, V> StoreBuilder<WindowStore<K, V>> windows(
@@ -80,7 +80,7 @@ public final class Builders {
             WindowBytesStoreSupplier supplier, ValueLayout layout, StoreBuild<?> build) {
         WindowStore<Bytes, byte[]> inner = supplier.get();
         return build.caching() || build.loggingEnabled()
-                ? new KeptWindows(inner, layout, supplier, build) : inner;
+                ? new CachingWindows(inner, layout, supplier, build) : inner;
     }
 
     public static <K, V> StoreBuilder<SessionStore<K, V>> sessions(
@@ -101,7 +101,7 @@ public final class Builders {
             SessionBytesStoreSupplier supplier, ValueLayout layout, StoreBuild<?> build) {
         SessionStore<Bytes, byte[]> inner = supplier.get();
         return build.caching() || build.loggingEnabled()
-                ? new KeptSessions(inner, layout, supplier, build) : inner;
+                ? new CachingSessions(inner, layout, supplier, build) : inner;
     }
 
     public static <K, V> StoreBuilder<VersionedKeyValueStore<K, V>> versions(

@@ -22,10 +22,10 @@ final class PositionedRead {
 
     /// @param bytes the store below the serdes
     PositionedRead(StateStore bytes, Query<?> query) {
-        StateStore supplied = bytes instanceof KeptLifecycle.Store kept ? kept.inner() : bytes;
+        StateStore supplied = bytes instanceof CachingLifecycle.Store kept ? kept.inner() : bytes;
         source = skipsCache(query) ? supplied : bytes;
         storeMonitor = StorePosition.of(supplied);
-        cacheMonitor = source instanceof KeptLifecycle.Store kept && kept.lifecycle().held() != null
+        cacheMonitor = source instanceof CachingLifecycle.Store kept && kept.lifecycle().held() != null
                 ? kept.lifecycle().held() : storeMonitor;
         position = source.getPosition();
     }

@@ -23,7 +23,7 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
     private StoreContext context;
 
     /// A store that holds this lifecycle.
-    interface Store extends Layer, ValueLayout.Laid {
+    interface Store extends Layer, ValueLayout.HasLayout {
         @Override
         TypedLifecycle<?> lifecycle();
 
@@ -99,7 +99,7 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
 
     @Override
     public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
-        if (!(inner instanceof KeptLifecycle.Store kept)) return false;
+        if (!(inner instanceof CachingLifecycle.Store kept)) return false;
         return kept.lifecycle().listenToBytes((key, stored, old, timestamp, headers) ->
                 listener.flushed(readKey.apply(key, format.headers(stored, headers)), format.value(stored),
                         format.value(old), timestamp, headers), withOldValues);

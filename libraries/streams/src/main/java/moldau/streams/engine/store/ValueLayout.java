@@ -77,7 +77,7 @@ public enum ValueLayout {
     /// The layout of a store that is about to be restored, however many layers it has.
     public static ValueLayout of(StateStore store) {
         return switch (store) {
-            case Laid laid -> laid.layout();
+            case HasLayout laid -> laid.layout();
             case HeadersBytesStore _ -> HEADERS;
             case TimestampedBytesStore _ -> TIMESTAMPED;
             default -> PLAIN;
@@ -85,7 +85,7 @@ public enum ValueLayout {
     }
 
     /// A store that knows its layout.
-    interface Laid {
+    interface HasLayout {
         ValueLayout layout();
     }
 }

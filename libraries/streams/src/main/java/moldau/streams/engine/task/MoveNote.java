@@ -5,7 +5,7 @@ import moldau.streams.processor.TaskId;
 
 /// The progress of a state transfer to an instance that does not own the task yet. That instance cannot commit for the
 /// task's inputs, so it commits the progress to a separate group, under one of the task's changelog partitions.
-public record MoveNote(TaskId task, Filling filling) {
+public record MoveNote(TaskId task, RestoreStatus filling) {
     private static final String SUB_TOPOLOGY = "moldau.task";
 
     /// Returns the id of the group for progress reports. It has no members, and exists only during state transfers.
@@ -20,7 +20,7 @@ public record MoveNote(TaskId task, Filling filling) {
     /// @return null if the commit metadata has no progress report, or only an outdated one
     public static MoveNote read(int partition, String text, long wallMs) {
         Long subTopology = CommitMetadata.read(text).notes().get(SUB_TOPOLOGY);
-        Filling filling = Filling.read(text, wallMs);
+        RestoreStatus filling = RestoreStatus.read(text, wallMs);
         if (subTopology == null || filling == null) return null;
         return new MoveNote(new TaskId(subTopology.intValue(), partition), filling);
     }

@@ -176,7 +176,7 @@ public final class StreamTask {
             now.streamTimeMs = Math.max(now.streamTimeMs, text.partitionTimeMs());
             text.notes().forEach((key, value) -> notes.merge(key, value, Math::max));
         }
-        Filling.forget(notes);
+        RestoreStatus.forget(notes);
         resumed = Map.copyOf(committed);
     }
 
@@ -184,10 +184,10 @@ public final class StreamTask {
     /// progress.
     ///
     /// @param filling null to remove the progress, once restoration is complete
-    public Map<TopicPartition, OffsetAndMetadata> told(Filling filling, long wallMs) {
+    public Map<TopicPartition, OffsetAndMetadata> told(RestoreStatus filling, long wallMs) {
         Map<TopicPartition, OffsetAndMetadata> told = new HashMap<>();
         resumed.forEach((input, at) -> told.put(input, new OffsetAndMetadata(at.offset(), at.leaderEpoch(),
-                filling == null ? Filling.without(at.metadata()) : filling.noted(at.metadata(), wallMs))));
+                filling == null ? RestoreStatus.without(at.metadata()) : filling.noted(at.metadata(), wallMs))));
         return told;
     }
 

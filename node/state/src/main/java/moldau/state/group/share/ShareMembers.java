@@ -21,7 +21,7 @@ import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
-import moldau.state.share.StateQuestion;
+import moldau.state.share.ShareStateRequest;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -235,9 +235,9 @@ public final class ShareMembers {
         return AssignmentPace.heartbeatIntervalMs(waitMs, beat.limits.heartbeatIntervalMs());
     }
 
-    private List<StateQuestion> stateRequests(ShareGroup group, Beat beat) {
+    private List<ShareStateRequest> stateRequests(ShareGroup group, Beat beat) {
         if (group.awaitsStateRequests(beat.caller.nowMs())) return List.of();
-        var questions = new ArrayList<StateQuestion>();
+        var questions = new ArrayList<ShareStateRequest>();
         SharedTopics shared = group.topics();
         for (Uuid topic : shared.deleting()) questions.addAll(ShareOffsets.deletions(group, topic, topics));
         for (Uuid topic : shared.initializing().byTopic().keySet()) {

@@ -12,11 +12,11 @@ import moldau.state.group.common.Alarms;
 import moldau.state.group.common.AssignmentPace;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Topics;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupStatus;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.StickyTasks;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.state.streams.TopologyLayout;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
@@ -123,22 +123,22 @@ public final class StreamsAssignments {
 
     private Decision<GroupRecord, StreamsAnswer> step(StreamsGroup group, StreamsHeartbeat beat, long pauseMs) {
         String member = beat.member();
-        TaskStanding before = group.standing(member);
-        TaskStanding now = before.hasReached(group.targetEpoch()) ? before
+        CurrentTasks before = group.standing(member);
+        CurrentTasks now = before.hasReached(group.targetEpoch()) ? before
                 : before.towards(group.target(member), group.targetEpoch(), beat.owned(), group.others(member));
         if (now.equals(before)) return Decision.answer(answer(group, beat, before, pauseMs));
         return Decision.first(List.of(StreamsGroupRecords.standing(group.id(), member, now)), () -> {
             StreamsGroup.Presence presence = group.presence(member);
-            presence.revokeEndMs = now.phase() != TaskStanding.Phase.UNREVOKED ? Machine.NEVER
+            presence.revokeEndMs = now.phase() != CurrentTasks.Phase.UNREVOKED ? Machine.NEVER
                     : beat.caller().nowMs() + Math.max(0, group.members().get(member).rebalanceTimeoutMs());
             alarms.watch(group, presence.endMs());
             return Decision.answer(answer(group, beat, before, pauseMs));
         });
     }
 
-    private StreamsAnswer answer(StreamsGroup group, StreamsHeartbeat beat, TaskStanding before, long pauseMs) {
+    private StreamsAnswer answer(StreamsGroup group, StreamsHeartbeat beat, CurrentTasks before, long pauseMs) {
         TopologyLayout layout = group.layout(topics);
-        TaskStanding now = group.standing(beat.member());
+        CurrentTasks now = group.standing(beat.member());
         var answer = StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member()).withMemberEpoch(now.epoch())
                 .withHeartbeatIntervalMs(intervalMs(group, beat, layout, pauseMs))
                 .withStatus(statuses(group, beat, layout, pauseMs));
@@ -172,7 +172,7 @@ public final class StreamsAssignments {
     /// not shortened while source topics are missing, because applications give up on those after two intervals.
     private static int intervalMs(StreamsGroup group, StreamsHeartbeat beat, TopologyLayout layout, long pauseMs) {
         boolean waits = !layout.missing().isEmpty()
-                || group.standing(beat.member()).phase() == TaskStanding.Phase.UNRELEASED;
+                || group.standing(beat.member()).phase() == CurrentTasks.Phase.UNRELEASED;
         long waitMs = GroupStatus.MISSING_SOURCE_TOPICS.is(layout.obstacle()) ? Long.MAX_VALUE
                 : pauseMs > 0 ? pauseMs
                 : waits ? (beat.caller().nowMs() - group.changedMs) / 4

@@ -16,10 +16,10 @@ import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupType;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.GroupTopology;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.state.streams.TopologyLayout;
 import moldau.wire.message.StreamsGroupHeartbeatRequest.TaskOffset;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.EndpointPartitions;
@@ -45,7 +45,7 @@ public final class StreamsGroup implements Group {
 
     private final String id;
     private final SortedMap<String, StreamsGroupMemberMetadataValue> members = new TreeMap<>();
-    private final Map<String, TaskStanding> standings = new TreeMap<>();
+    private final Map<String, CurrentTasks> standings = new TreeMap<>();
     private final Map<String, TaskRoles> targets = new TreeMap<>();
     private StreamsGroupMetadataValue head;
     private StreamsGroupTargetAssignmentMetadataValue targetHead;
@@ -171,8 +171,8 @@ public final class StreamsGroup implements Group {
         return null;
     }
 
-    public TaskStanding standing(String member) {
-        return standings.getOrDefault(member, TaskStanding.NEW);
+    public CurrentTasks standing(String member) {
+        return standings.getOrDefault(member, CurrentTasks.NEW);
     }
 
     TaskRoles target(String member) {
@@ -186,7 +186,7 @@ public final class StreamsGroup implements Group {
 
     /// Whether no instance of the application is running. Static members that have left temporarily may remain.
     boolean isDeserted() {
-        return members.keySet().stream().allMatch(each -> standing(each).epoch() == TaskStanding.IS_AWAY);
+        return members.keySet().stream().allMatch(each -> standing(each).epoch() == CurrentTasks.IS_AWAY);
     }
 
     Presence presence(String member) {
@@ -195,8 +195,8 @@ public final class StreamsGroup implements Group {
     }
 
     /// Returns the tasks that other members hold, which this member may have to wait for.
-    TaskStanding.Others others(String member) {
-        var others = new TaskStanding.Others(new HashSet<>(), new HashSet<>());
+    CurrentTasks.Others others(String member) {
+        var others = new CurrentTasks.Others(new HashSet<>(), new HashSet<>());
         String process = members.get(member).processId();
         members.forEach((id, other) -> {
             if (id.equals(member)) return;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.state.group.common.GroupRecord;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.wire.record.StreamsGroupCurrentMemberAssignmentKey;
 import moldau.wire.record.StreamsGroupCurrentMemberAssignmentValue;
 import moldau.wire.record.StreamsGroupCurrentMemberAssignmentValue.Tasks;
@@ -66,7 +66,7 @@ final class StreamsGroupRecords {
         return GroupTask.of(rows, row -> row.subtopologyId(), row -> row.partitions());
     }
 
-    static GroupRecord standing(String group, String member, TaskStanding now) {
+    static GroupRecord standing(String group, String member, CurrentTasks now) {
         return new GroupRecord.Streams(new StreamsGroupCurrentMemberAssignmentKey(group, member), now == null ? null
                 : new StreamsGroupCurrentMemberAssignmentValue(now.epoch(), now.previousEpoch(), now.phase().code,
                         rows(now.assigned().active(), now.since()), rows(now.assigned().standby()),
@@ -83,7 +83,7 @@ final class StreamsGroupRecords {
                 partitions.stream().map(each -> since.get(new GroupTask(id, each))).toList()));
     }
 
-    static TaskStanding standing(StreamsGroupCurrentMemberAssignmentValue value) {
+    static CurrentTasks standing(StreamsGroupCurrentMemberAssignmentValue value) {
         var since = new HashMap<GroupTask, Integer>();
         for (List<Tasks> rows : List.of(value.activeTasks(), value.activeTasksPendingRevocation())) {
             for (Tasks row : rows) {
@@ -96,7 +96,7 @@ final class StreamsGroupRecords {
                 }
             }
         }
-        return new TaskStanding(value.memberEpoch(), value.previousMemberEpoch(), TaskStanding.Phase.of(value.state()),
+        return new CurrentTasks(value.memberEpoch(), value.previousMemberEpoch(), CurrentTasks.Phase.of(value.state()),
                 new TaskRoles(held(value.activeTasks()), held(value.standbyTasks()), held(value.warmupTasks())),
                 new TaskRoles(held(value.activeTasksPendingRevocation()), held(value.standbyTasksPendingRevocation()),
                         held(value.warmupTasksPendingRevocation())),

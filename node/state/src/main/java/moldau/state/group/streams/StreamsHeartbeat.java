@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.Heartbeat;
 import moldau.state.group.common.Heartbeat.Refusal;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatRequest.Tasks;
 import moldau.wire.record.StreamsGroupMemberMetadataValue;
@@ -27,7 +27,7 @@ record StreamsHeartbeat(Caller caller, StreamsGroupHeartbeatRequest request, Str
     }
 
     boolean joins() {
-        return request.memberEpoch() == TaskStanding.JOINS;
+        return request.memberEpoch() == CurrentTasks.JOINS;
     }
 
     /// The tasks that the member says it has; null if it does not say.

@@ -15,10 +15,10 @@ import moldau.state.group.common.Heartbeat.Refusal;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
+import moldau.state.streams.CurrentTasks;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.GroupTopology;
 import moldau.state.streams.TaskRoles;
-import moldau.state.streams.TaskStanding;
 import moldau.state.streams.TopologyLayout;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
@@ -67,7 +67,7 @@ public final class StreamsMembers {
         String predecessor = instance == null ? null : group.memberOf(instance);
         boolean isKnown = group.members().containsKey(beat.member());
         if (predecessor != null && !predecessor.equals(beat.member())
-                && (isKnown || group.standing(predecessor).epoch() != TaskStanding.IS_AWAY)) {
+                && (isKnown || group.standing(predecessor).epoch() != CurrentTasks.IS_AWAY)) {
             return refuse(beat.sender().unreleased(predecessor));
         }
         Refusal full = isKnown || predecessor != null ? null
@@ -90,7 +90,7 @@ public final class StreamsMembers {
             before = group.members().get(predecessor == null ? beat.member() : predecessor);
         }
         StreamsGroupMemberMetadataValue profile = beat.profile(before);
-        if (before != null && predecessor != null && group.standing(predecessor).epoch() == TaskStanding.IS_AWAY) {
+        if (before != null && predecessor != null && group.standing(predecessor).epoch() == CurrentTasks.IS_AWAY) {
             records.addAll(StreamsGroupRecords.noMember(group.id(), predecessor));
             records.add(StreamsGroupRecords.member(group.id(), beat.member(), profile));
             records.add(StreamsGroupRecords.target(group.id(), beat.member(), group.target(predecessor)));
@@ -132,13 +132,13 @@ public final class StreamsMembers {
         StreamsGroupMemberMetadataValue before = group.members().get(beat.member());
         if (before == null) return refuse(sender.unknownMember());
         if (sender.epoch() < 0) return leave(group, beat);
-        TaskStanding standing = group.standing(beat.member());
+        CurrentTasks standing = group.standing(beat.member());
         TaskRoles owned = beat.owned();
-        refusal = standing.phase() == TaskStanding.Phase.UNKNOWN ? sender.fenced(standing.epoch())
+        refusal = standing.phase() == CurrentTasks.Phase.UNKNOWN ? sender.fenced(standing.epoch())
                 : sender.checkEpoch(standing.epoch(), standing.previousEpoch(),
                         owned != null && standing.assigned().all().containsAll(owned.all()));
         if (refusal != null) return refuse(refusal);
-        GroupTask strange = owned == null ? null : strangeTask(group, standing, owned);
+        GroupTask strange = owned == null ? null : unknownTask(group, standing, owned);
         if (strange != null) return refuse(Errors.INVALID_REQUEST, "The group's topology has no task " + strange + ".");
 
         var records = new ArrayList<GroupRecord>();
@@ -150,7 +150,7 @@ public final class StreamsMembers {
 
     /// Returns a task that the member reports but the topology lacks; null if there is none. Tasks that it was assigned
     /// are accepted, because a topic may have been recreated with fewer partitions.
-    private GroupTask strangeTask(StreamsGroup group, TaskStanding standing, TaskRoles owned) {
+    private GroupTask unknownTask(StreamsGroup group, CurrentTasks standing, TaskRoles owned) {
         TopologyLayout layout = group.layout(topics);
         var claimed = owned.all();
         claimed.removeAll(standing.assigned().all());
@@ -164,10 +164,10 @@ public final class StreamsMembers {
         if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
         var answer = new StreamsAnswer(StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
                 .withMemberEpoch(beat.request().memberEpoch()).withStatus(List.of()), List.of());
-        if (beat.request().memberEpoch() == TaskStanding.LEAVES) {
+        if (beat.request().memberEpoch() == CurrentTasks.LEAVES) {
             return Decision.of(without(group, List.of(beat.member()), beat.caller().nowMs()), answer);
         }
-        TaskStanding away = group.standing(beat.member()).away();
+        CurrentTasks away = group.standing(beat.member()).away();
         return Decision.first(List.of(StreamsGroupRecords.standing(group.id(), beat.member(), away)), () -> {
             group.presence(beat.member()).revokeEndMs = Machine.NEVER;
             return Decision.answer(answer);
@@ -189,7 +189,7 @@ public final class StreamsMembers {
         group.topicsChanged();
         group.members().forEach((id, member) -> {
             group.presence(id).sessionEndMs = nowMs + limits.of(group.id()).sessionTimeoutMs();
-            if (group.standing(id).phase() == TaskStanding.Phase.UNREVOKED) {
+            if (group.standing(id).phase() == CurrentTasks.Phase.UNREVOKED) {
                 group.presence(id).revokeEndMs = nowMs + Math.max(0, member.rebalanceTimeoutMs());
             }
         });

@@ -5,7 +5,7 @@ import moldau.plugins.FinishedLogin;
 
 /// Principal builders, such as Strimzi's, recognize a login with OAUTHBEARER by the name of this class.
 public final class OAuthBearerSaslServer extends FinishedLogin {
-    public OAuthBearerSaslServer(PrincipalMaker.Arrival arrival) {
+    public OAuthBearerSaslServer(PrincipalMaker.Context arrival) {
         super(arrival);
     }
 }

@@ -1,0 +1,111 @@
+package moldau.client.consumer;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.Translation;
+import moldau.client.common.errors.WakeupException;
+import moldau.client.engine.group.CoordinatorFinder;
+
+/// Makes a consumer's blocking calls end on a timeout, a `wakeup()` or an interrupt.
+final class BlockingCalls {
+    /// The cap on timeouts, which is practically infinite but does not overflow when it is added to the clock.
+    private static final Duration FOREVER = Duration.ofDays(36_500);
+    private static final long AGAIN_MS = 100;
+
+    private volatile boolean isWoken;
+    private volatile boolean isDeaf;
+    private volatile CompletableFuture<?> awaited;
+
+    static Duration limited(Duration timeout) {
+        if (timeout.isNegative()) throw new IllegalArgumentException("A timeout cannot be negative: " + timeout);
+        return timeout.compareTo(FOREVER) > 0 ? FOREVER : timeout;
+    }
+
+    /// Makes the current or the next wait throw a [WakeupException]. Any thread may call this.
+    void wake() {
+        if (isDeaf) return;
+        isWoken = true;
+        CompletableFuture<?> waiting = awaited;
+        if (waiting != null) waiting.completeExceptionally(new WakeupException());
+    }
+
+    /// Disables pending and future wakeups.
+    ///
+    /// @return false if they were already disabled
+    boolean stopWaking() {
+        boolean wasDeaf = isDeaf;
+        isDeaf = true;
+        return !wasDeaf;
+    }
+
+    /// Throws if the caller has to stop waiting.
+    ///
+    /// @throws WakeupException if a wakeup is pending, which this clears
+    /// @throws InterruptException if the thread is interrupted
+    void check() {
+        checkInterrupt();
+        if (!isWoken || isDeaf) return;
+        isWoken = false;
+        throw new WakeupException();
+    }
+
+    static void checkInterrupt() {
+        if (!Thread.currentThread().isInterrupted()) return;
+        throw new InterruptException("The consumer's thread is interrupted.");
+    }
+
+    /// Runs a blocking request on another thread, so that a wakeup can end the wait for it. Retriable failures are
+    /// retried until the timeout.
+    <A> A ask(Duration timeout, String what, Supplier<A> question) {
+        long timeoutMs = limited(timeout).toMillis();
+        var answer = new CompletableFuture<A>();
+        var lastFailure = new AtomicReference<RuntimeException>();
+        Thread asker = Thread.ofVirtual().unstarted(() -> insist(question, answer, lastFailure));
+        awaited = answer;
+        try {
+            check();
+            asker.start();
+            return answer.get(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            RuntimeException why = lastFailure.get();
+            throw new moldau.client.common.errors.TimeoutException("The cluster did not return " + what + " within "
+                    + timeoutMs + " ms" + (why == null ? "." : ": " + why.getMessage()), why);
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof WakeupException) isWoken = false;
+            throw translated(e.getCause());
+        } finally {
+            awaited = null;
+            answer.cancel(false);
+            asker.interrupt();
+        }
+    }
+
+    private static <A> void insist(
+            Supplier<A> question, CompletableFuture<A> answer, AtomicReference<RuntimeException> lastFailure) {
+        while (!answer.isDone()) {
+            try {
+                answer.complete(question.get());
+            } catch (RuntimeException | Error e) {
+                if (CoordinatorFinder.passes(e)) lastFailure.set((RuntimeException) e);
+                else answer.completeExceptionally(e);
+                if (!answer.isDone()) LockSupport.parkNanos(AGAIN_MS * 1_000_000);
+            }
+        }
+    }
+
+    private static RuntimeException translated(Throwable why) {
+        if (why instanceof Refused || why instanceof Unreachable) return Translation.of((RuntimeException) why);
+        return why instanceof RuntimeException e ? e : new IllegalStateException(why);
+    }
+}
