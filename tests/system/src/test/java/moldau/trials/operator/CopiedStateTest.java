@@ -150,6 +150,17 @@ class CopiedStateTest {
     }
 
     @Test
+    void aFencedTopicIsListedBeforeASwitchToApacheKafka() {
+        mirrorTo(small);
+        at.must(small, "mirror", "promote", "m", "--fence-source");
+
+        Said said = at.run(source, List.of("cluster", "extensions"));
+
+        assertSays(said, "Topics that have moved to another cluster");
+        assertSays(said, "topic " + QueueLoad.TOPIC + ": moldau.mirror.moved.to=");
+    }
+
+    @Test
     void aFailbackLiftsTheFence() {
         mirrorTo(small);
         at.must(small, "mirror", "promote", "m", "--fence-source");

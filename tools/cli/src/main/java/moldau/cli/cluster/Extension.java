@@ -14,6 +14,9 @@ enum Extension {
     MIRRORS("Mirrors", """
             Apache Kafka does not copy a mirrored topic, and accepts writes to it. Promote or delete the mirror before
             you switch."""),
+    MOVED_TOPICS("Topics that have moved to another cluster", """
+            Apache Kafka accepts writes to them, and those records never reach the other cluster. Revoke the permission
+            Write, or delete the topics, before you switch."""),
     GROUP_ACLS("ACLs for groups", """
             Apache Kafka matches them with nobody, so members lose what they allow and gain what they deny. Its brokers
             cannot join while there is a deny ACL for a group. Replace them with ACLs for users before you switch."""),
@@ -26,7 +29,8 @@ enum Extension {
             The topic setting flush.messages=1 comes closest."""),
     DELAYED_DELIVERY("Delayed delivery in share groups", """
             Apache Kafka delivers a record at once, even if its header names a later time. Where very many records
-            wait, it may also deliver records again that were finished behind them."""),
+            wait, it may also deliver records again that were finished behind them. Its retention does not wait
+            for delayed records, so it can delete old ones before they are delivered."""),
     RETRY_BACKOFF("Backoff between deliveries in share groups", """
             Apache Kafka delivers a released record again at once, so the record reaches its delivery limit sooner."""),
     ORDER_BY_KEY("Order by key in share groups", """
@@ -88,6 +92,7 @@ enum Extension {
             // These settings only permit or limit features that other settings turn on.
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
             case "moldau.mirror" -> MIRRORS.unless(value, "");
+            case "moldau.mirror.moved.to" -> MOVED_TOPICS.unless(value, "");
             case "moldau.leader.epoch.min", "moldau.balance.history" -> null;
             default -> key.startsWith("moldau.mirror.") ? null : OTHER_SETTINGS;
         };
