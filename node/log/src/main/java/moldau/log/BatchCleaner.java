@@ -74,9 +74,10 @@ final class BatchCleaner implements AutoCloseable {
     private ByteBuffer control(Batch batch, boolean discard, boolean keepEmpty) {
         if (!discard || horizon(batch) == Batch.NO_TIMESTAMP) return whole(batch);
         if (!isDated(batch)) return rebuilt(batch, null, horizon(batch));
-        if (!isExpired(batch)) return whole(batch);
+        // A marker whose header is needed keeps its record too, because kafka-python fails on a marker without one.
+        if (!isExpired(batch) || keepEmpty) return whole(batch);
         if (batch.recordCount() > 0) purgedEnd = batch.nextOffset();
-        return keepEmpty ? bareHeader(batch) : null;
+        return null;
     }
 
     private boolean stays(Batch batch, KeyOffsets newest) {

@@ -269,8 +269,13 @@ final class CleaningTest {
         put("z=3");
         roll();
         clean(NOW + DELAY);
+        assertEquals(List.of("1:a=1", "2:!^", "5:z=3"), content(log), "only the marker has the producer's epoch");
+        log.expireProducers(Long.MAX_VALUE, 1);
+        put("z=4");
+        roll();
+        clean(NOW + DELAY);
 
-        assertEquals(List.of("1:a=1", "5:z=3"), content(log));
+        assertEquals(List.of("1:a=1", "6:z=4"), content(log));
     }
 
     @Test
