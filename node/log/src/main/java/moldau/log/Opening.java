@@ -301,8 +301,10 @@ final class Opening {
         for (int i = 0; i < from; i++) {
             if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) reindex(i);
         }
-        // What producers did before a tiered log's first segment is nowhere else on this disk.
-        long kept = settings.tiering().isOn() ? segments.first().baseOffset : 0;
+        // What producers did before the first segment is only in the snapshot at its base. That snapshot is trusted if
+        // the log is tiered, or if the stored recovery point covers it, even when missing epochs force a full scan.
+        long first = segments.first().baseOffset;
+        long kept = settings.tiering().isOn() || first <= hints.recoveryPoint() ? first : 0;
         snapshots.truncateTo(disk, Math.max(recoveryPoint, kept));
         beginProducers(segments.get(from).baseOffset);
         endOffset = segments.get(from).baseOffset;

@@ -54,6 +54,21 @@ final class ExpiredProducersTest {
     }
 
     @Test
+    void producersOutliveTheirRecordsThoughTheFileOfEpochsIsMissing() {
+        long end = log.endOffset();
+        log.highWatermark(end);
+        log.roll(TODAY);
+        log.raiseStart(end);
+        log.removeOld(TODAY).run();
+        Written.flush(log);
+        disk.delete(log.directory().child(Epochs.FILE));
+
+        Log recovered = Written.reopened(disk, SETTINGS, new OpeningHints(false, end, end, end, TODAY));
+
+        assertInstanceOf(Appended.Duplicate.class, append(recovered, first(EXPIRED, TODAY)));
+    }
+
+    @Test
     void aTruncationDoesNotBringThemBack() {
         log.expireProducers(TODAY, DAY_MS);
 
