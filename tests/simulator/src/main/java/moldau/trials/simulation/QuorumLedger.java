@@ -1,5 +1,7 @@
 package moldau.trials.simulation;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
@@ -12,6 +14,8 @@ import moldau.client.TopicPartition;
 final class QuorumLedger implements Witness {
     private static final TopicPartition METADATA = new TopicPartition("__cluster_metadata", 0);
     private static final int NOBODY = -1;
+    /// The epoch and the vote are within so many bytes of the beginning of `quorum-state`.
+    private static final int ELECTION_BYTES = 256;
 
     private final Verdict verdict;
     private final Cluster cluster;
@@ -49,6 +53,19 @@ final class QuorumLedger implements Witness {
         Long before = votes.putIfAbsent(voter + " in " + epoch, candidate);
         verdict.check(before == null || before == candidate, "I43", "n" + voter + " voted for "
                 + before + " in epoch " + epoch + ", and then for " + candidate);
+        // A second vote needs a crash within one election, which few seeds have, so the stored vote is checked too.
+        String stored = storedElection(cluster.machine(voter));
+        verdict.check(stored.contains("\"leaderEpoch\":" + epoch + ",\"votedId\":" + candidate + ","), "I43",
+                "n" + voter + " voted for " + candidate + " in epoch " + epoch + ", but has flushed " + stored);
+    }
+
+    private static String storedElection(Machine voter) {
+        var bytes = ByteBuffer.allocate(ELECTION_BYTES);
+        voter.look(() -> {
+            Machine.Home home = voter.home(METADATA, null);
+            return home.disk().readPlatter(home.directory().child("quorum-state"), 0, bytes);
+        });
+        return StandardCharsets.UTF_8.decode(bytes.flip()).toString();
     }
 
     private void commits(int id, int end) {
