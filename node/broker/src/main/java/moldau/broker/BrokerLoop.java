@@ -59,6 +59,7 @@ import moldau.broker.partition.Shards;
 import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.FailoverOversight;
 import moldau.broker.replica.Fetchers;
+import moldau.broker.replica.LeaderDriver;
 import moldau.broker.replica.LossRepair;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
@@ -280,9 +281,13 @@ final class BrokerLoop {
         shard.joins(proposals);
         components.add(proposals);
         if (FastFailover.shortensSessions(node.settings())) {
-            var oversight = new FailoverOversight(shard, common.slowNodes(), proposals, needs.failover());
+            var leaders = new LeaderDriver(shard, common.slowNodes().brokers(), needs.failover());
+            var oversight =
+                    new FailoverOversight(shard, common.slowNodes(), proposals, leaders, needs.failover().lease());
             shard.oversight(oversight);
             components.add(oversight);
+            shard.writeGate(leaders);
+            components.add(leaders);
         }
         return fetchers;
     }

@@ -9,6 +9,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Appended;
 import moldau.log.Origin;
+import moldau.replication.leader.WriteVerdict;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
@@ -85,15 +86,16 @@ final class Appends {
 
     /// Rejects the batch if the partition is about to get another leader, or may have one already.
     private boolean isSentElsewhere(Producing.Part part, Partition partition) {
-        shard.oversight().writes(partition, part.kind());
-        if (shard.oversight().isHandingOver(partition)) {
-            part.refuse(Errors.NOT_LEADER_OR_FOLLOWER, "the leader is handing the partition over");
-            return true;
+        WriteVerdict verdict = shard.writeGate().admit(partition, part.kind());
+        switch (verdict) {
+            case APPEND -> { }
+            case HANDING_OVER -> part.refuse(Errors.NOT_LEADER_OR_FOLLOWER, "the leader is handing the partition over");
+            case CUT_OFF -> {
+                refused.cutOff(partition);
+                refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
+            }
         }
-        if (!shard.oversight().isCutOff(partition, part.kind())) return false;
-        refused.cutOff(partition);
-        refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
-        return true;
+        return verdict != WriteVerdict.APPEND;
     }
 
     private boolean endsAsExpected(Partition partition, ByteBuffer records) {

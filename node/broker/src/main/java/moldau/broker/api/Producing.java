@@ -13,8 +13,8 @@ import moldau.broker.logging.Refused;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Waiter;
-import moldau.broker.partition.WriteKind;
 import moldau.log.Appended;
+import moldau.replication.leader.WriteKind;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.ProducerStamp;
@@ -294,7 +294,7 @@ final class Producing implements Shard.Written {
             } else if (body.acks() == NONE) {
                 done(this);
             } else {
-                partition.shard().oversight().whenSafe(partition, lastOffset + 1, this);
+                partition.shard().writeGate().whenSafe(partition, lastOffset + 1, this);
             }
         }
 

@@ -6,6 +6,7 @@ import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.failover.BrokerWatch;
+import moldau.replication.leader.LeaderTimes;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
@@ -27,8 +28,6 @@ public final class Membership {
     private static final int REGISTRATION_VERSION = 4;
     private static final int HEARTBEAT_VERSION = 2;
     private static final long RETRY_NANOS = 100_000_000L;
-    /// The longest interval of heartbeats in a cluster with fast failover, unless the user has set one.
-    private static final int WATCHED_HEARTBEAT_MS = 500;
 
     private BrokerRegistrationRequest registration;
     private final ControllerChannel controller;
@@ -117,7 +116,7 @@ public final class Membership {
 
     private int intervalMs() {
         boolean isFaster = mayBeatFaster && watch.isWatching();
-        return isFaster ? Math.min(pace.heartbeatMs(), WATCHED_HEARTBEAT_MS) : pace.heartbeatMs();
+        return isFaster ? Math.min(pace.heartbeatMs(), LeaderTimes.HEARTBEAT_MS) : pace.heartbeatMs();
     }
 
     /// Why clients should not be sent here; null if nothing speaks against it. On the loop.

@@ -12,6 +12,7 @@ import moldau.base.Task;
 import moldau.replication.AdaptiveTimeout;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.LeaderPins;
 import moldau.state.cluster.Sorted;
 import moldau.state.cluster.Symptom;
 import moldau.wire.Errors;
@@ -85,12 +86,12 @@ public final class BrokerWatch {
         return delays.patienceMs(way.clock().nowMs());
     }
 
-    /// Adds this broker's health observations and its [PinRequests] to a heartbeat.
+    /// Adds this broker's health observations and its pins to a heartbeat.
     ///
     /// @param intervalMs when the next heartbeat will follow
     public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {
         reported = observe();
-        return parts.pins().addTo(heartbeat).withObservations(reported)
+        return parts.pins().addTo(heartbeat, LeaderPins.TOPICS_MAX).withObservations(reported)
                 .withNextWithinMs(intervalMs + silenceTimeoutMs())
                 .withNewestFailoverMs(newestFailoverMs);
     }

@@ -14,6 +14,7 @@ import moldau.replication.isr.Durability;
 import moldau.replication.isr.Following;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.Replicas;
+import moldau.replication.leader.LedPartition;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
@@ -30,7 +31,7 @@ import moldau.wire.mirror.TopicMirror;
 ///   leading ◄────────── neither: no leader ────────► following
 ///      └──────── a newer epoch, another leader ──────────┘
 /// ```
-public final class Partition {
+public final class Partition implements LedPartition {
     public static final String RESTORING = "The topic takes no records until `moldau restore` has finished it.";
 
     private final TopicPartition name;
@@ -81,6 +82,12 @@ public final class Partition {
         return name;
     }
 
+    @Override
+    public int index() {
+        return name.partition();
+    }
+
+    @Override
     public Uuid topicId() {
         return topicId;
     }
@@ -174,6 +181,7 @@ public final class Partition {
         return followingThrottled;
     }
 
+    @Override
     public boolean isLeader() {
         return leading != null && !isGone();
     }
@@ -184,6 +192,7 @@ public final class Partition {
     }
 
     /// The leader's view; null if we do not lead.
+    @Override
     public Leading leading() {
         return leading;
     }

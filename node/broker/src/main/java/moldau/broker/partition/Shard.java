@@ -47,6 +47,7 @@ public final class Shard {
     private long imageEnd;
     private Joins joins = (_, _) -> {};
     private Oversight oversight = Oversight.NONE;
+    private WriteGate writeGate = WriteGate.OPEN;
     private Suspicions scrubbing;
     private RetentionHolds holds = RetentionHolds.NONE;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
@@ -215,6 +216,14 @@ public final class Shard {
     /// Who watches the writes that wait for replicas; before anything is appended.
     public void oversight(Oversight oversight) {
         this.oversight = oversight;
+    }
+
+    public WriteGate writeGate() {
+        return writeGate;
+    }
+
+    public void writeGate(WriteGate writeGate) {
+        this.writeGate = writeGate;
     }
 
     public RetentionHolds holds() {

@@ -5,22 +5,21 @@ import java.util.List;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.broker.partition.WriteKind;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.ReplicationDelays;
+import moldau.replication.leader.LeaderTimes;
 
 /// Checks five times a second the writes that wait for replicas on one shard, and does nothing while none waits. It
 /// tells [SlowNodes] which replicas they wait for, proposes removing slow ones from the ISR, and fails the writes if
 /// this leader is cut off. On the shard's loop.
 final class WaitingWrites {
-    private static final long CHECK_INTERVAL_MS = 200;
     /// A timer that fires later than this shows that the event loop itself was paused.
     private static final long PAUSE_MS_MIN = 300;
 
     private final Shard shard;
     private final SlowNodes slow;
     private final Proposals proposals;
-    private final LeaseCheck lease;
+    private final LeaderDriver leaders;
     private final GuardedJob job;
     private final List<Timed> timed = new ArrayList<>();
     private boolean isCheckScheduled;
@@ -28,11 +27,11 @@ final class WaitingWrites {
 
     private record Timed(Partition partition, Leading leading) {}
 
-    WaitingWrites(Shard shard, SlowNodes slow, Proposals proposals, LeaseCheck lease) {
+    WaitingWrites(Shard shard, SlowNodes slow, Proposals proposals, LeaderDriver leaders) {
         this.shard = shard;
         this.slow = slow;
         this.proposals = proposals;
-        this.lease = lease;
+        this.leaders = leaders;
         this.job = new GuardedJob(shard, "slow replicas", () -> {}, this::scheduleCheck);
         slow.add(this);
     }
@@ -59,8 +58,8 @@ final class WaitingWrites {
 
     private void scheduleCheck() {
         if (isCheckScheduled || stopped) return;
-        long dueMs = shard.clock().nowMs() + CHECK_INTERVAL_MS;
-        shard.loop().at(shard.clock().nanosIn(CHECK_INTERVAL_MS), () -> {
+        long dueMs = shard.clock().nowMs() + LeaderTimes.CHECK_MS;
+        shard.loop().at(shard.clock().nanosIn(LeaderTimes.CHECK_MS), () -> {
             isCheckScheduled = false;
             if (!stopped && !job.isPaused()) job.run(() -> runCheck(dueMs));
         });
@@ -87,7 +86,7 @@ final class WaitingWrites {
         // Producers would otherwise wait for their request timeout before they look for the new leader.
         for (Timed each : List.copyOf(timed)) {
             Partition partition = each.partition();
-            if (partition.isLeader() && lease.isCutOff(partition, WriteKind.IDEMPOTENT)) {
+            if (partition.isLeader() && leaders.isCutOff(partition)) {
                 shard.guard(partition).run(partition::sendProducersAway);
             }
         }

@@ -266,7 +266,7 @@ final class HostedShare implements Requester {
         var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
         Delivery delivery = reader.read(bytesMax, isFirst);
         context.room().countRead(reader.logBytes());
-        if (!delivery.acquired().isEmpty()) shard.oversight().locksRecords(partition);
+        if (!delivery.acquired().isEmpty()) shard.writeGate().locksRecords(partition);
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;

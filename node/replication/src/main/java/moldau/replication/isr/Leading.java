@@ -71,6 +71,11 @@ public final class Leading {
         return startOffset;
     }
 
+    /// The end of the local log.
+    public long endOffset() {
+        return endOffset;
+    }
+
     /// First offset not known to be on all in-sync replicas. Consumers read below it.
     public long highWatermark() {
         return highWatermark;
@@ -292,6 +297,11 @@ public final class Leading {
     public boolean hasInSyncFollower(IntPredicate test) {
         for (Progress each : progress) if (each.counts && each.id != replicas.self() && test.test(each.id)) return true;
         return false;
+    }
+
+    /// Whether any follower [#isLagging].
+    public boolean hasLaggingFollower(long nowMs, long lagMsMax) {
+        return hasInSyncFollower(each -> isLagging(each, nowMs, lagMsMax));
     }
 
     /// Whether every follower that could be elected has the whole log.

@@ -1,4 +1,4 @@
-package moldau.broker.partition;
+package moldau.replication.leader;
 
 /// What a sudden change of leader can do to a produced batch.
 public enum WriteKind {

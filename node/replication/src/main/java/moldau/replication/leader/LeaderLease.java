@@ -1,4 +1,4 @@
-package moldau.broker.failover;
+package moldau.replication.leader;
 
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -23,8 +23,24 @@ public final class LeaderLease {
     private volatile Renewal newest = NEVER;
     private volatile Set<Integer> deadPeers = Set.of();
 
+    /// Time moves a lease from `FRESH` to `EXPIRED`, and only a renewal moves it back.
+    enum State {
+        /// See [#isRequired].
+        NOT_REQUIRED,
+        /// The controller has no reason to take this broker for silent.
+        FRESH,
+        /// The controller may have taken the partitions that are not pinned.
+        OVERDUE,
+        /// The controller may have taken all partitions.
+        EXPIRED
+    }
+
     /// @param overdueNanos when the controller begins to consider the next heartbeat overdue
-    private record Renewal(long metadataEnd, long overdueNanos, long endNanos) {}
+    private record Renewal(long metadataEnd, long overdueNanos, long endNanos) {
+        Renewal {
+            assert overdueNanos <= endNanos : overdueNanos + " > " + endNanos;
+        }
+    }
 
     /// @param appliedEnd the end offset of the metadata that all event loops have applied
     public LeaderLease(Clock clock, LongSupplier appliedEnd) {
@@ -35,7 +51,7 @@ public final class LeaderLease {
     /// The controller has accepted a heartbeat.
     ///
     /// @param nextWithinMs how soon that heartbeat has promised the next one
-    void renew(BrokerHeartbeatResponse answer, long sentNanos, long nextWithinMs) {
+    public void renew(BrokerHeartbeatResponse answer, long sentNanos, long nextWithinMs) {
         if (answer.isFenced()) {
             newest = NEVER;
             applied = NEVER;
@@ -64,35 +80,40 @@ public final class LeaderLease {
     }
 
     /// How long a renewal lasts.
-    public long sessionMs() {
+    long sessionMs() {
         return sessionMs;
     }
 
-    void watched(boolean isWatched) {
+    public void watched(boolean isWatched) {
         this.isWatched = isWatched;
     }
 
     /// False if too few brokers take part in fast failover for any of them to be suspected, or to be found dead.
-    public boolean isWatched() {
+    boolean isWatched() {
         return isWatched;
     }
 
-    public boolean isHeld() {
+    State state() {
+        if (!isRequired()) return State.NOT_REQUIRED;
+        if (!isOverdue()) return State.FRESH;
+        return isHeld() ? State.OVERDUE : State.EXPIRED;
+    }
+
+    boolean isHeld() {
         return clock.nowNanos() < inForce().endNanos;
     }
 
-    /// Whether the last renewal is so old that the controller may have taken the partitions that are not pinned.
-    public boolean isOverdue() {
+    boolean isOverdue() {
         return clock.nowNanos() >= inForce().overdueNanos;
     }
 
-    void deadPeers(Set<Integer> brokers) {
+    public void deadPeers(Set<Integer> brokers) {
         deadPeers = brokers;
     }
 
     /// Whether `broker` could have taken over a leadership. One that refuses connections cannot, so no lease is needed
     /// against it.
-    public boolean mayHaveTakenOver(int broker) {
+    boolean mayHaveTakenOver(int broker) {
         return !deadPeers.contains(broker);
     }
 }

@@ -1,4 +1,4 @@
-package moldau.broker.failover;
+package moldau.replication.leader;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -7,13 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import moldau.base.Task;
-import moldau.state.cluster.LeaderPins;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Released;
 import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 
-/// Carries [LeaderPins] between the event loops of a broker and its heartbeats: the topics that the loops want pinned,
+/// Carries the pins between the event loops of a broker and its heartbeats: the topics that the loops want pinned,
 /// the partitions that the controller wants handed over, and those that the loops have released. On any thread.
 public final class PinRequests {
     /// How many event loops want each topic pinned.
@@ -27,7 +26,7 @@ public final class PinRequests {
     private long version;
 
     /// @param task has the next heartbeat sent at once, from any thread
-    synchronized void setHeartbeatTrigger(Task task) {
+    public synchronized void setHeartbeatTrigger(Task task) {
         sendHeartbeat = task;
     }
 
@@ -39,17 +38,18 @@ public final class PinRequests {
     /// Asks the controller to pin this broker's leaderships of a topic.
     ///
     /// @return the version of the pins that the controller must have stored before the caller may rely on this one
-    public synchronized long pin(Uuid topicId) {
+    synchronized long pin(Uuid topicId) {
         if (topics.merge(topicId, 1, Integer::sum) == 1) nextVersion();
         return version;
     }
 
-    public synchronized void unpin(Uuid topicId) {
+    synchronized void unpin(Uuid topicId) {
+        assert topics.containsKey(topicId) : topicId;
         if (topics.compute(topicId, (_, loops) -> loops == 1 ? null : loops - 1) == null) version++;
     }
 
     /// Lets the controller give the partition to another replica.
-    public synchronized void release(Uuid topicId, int index) {
+    synchronized void release(Uuid topicId, int index) {
         released.add(new Released(topicId, index));
         requestHeartbeat();
     }
@@ -57,7 +57,7 @@ public final class PinRequests {
     /// Withdraws a [#release].
     ///
     /// @return the first version of the pins without the release
-    public synchronized long takeBack(Uuid topicId, int index) {
+    synchronized long takeBack(Uuid topicId, int index) {
         released.remove(new Released(topicId, index));
         nextVersion();
         return version;
@@ -73,14 +73,15 @@ public final class PinRequests {
         hasUnsentChanges = true;
     }
 
-    synchronized BrokerHeartbeatRequest addTo(BrokerHeartbeatRequest heartbeat) {
+    /// @param topicsMax the controller pins all topics for a broker that names more
+    public synchronized BrokerHeartbeatRequest addTo(BrokerHeartbeatRequest heartbeat, int topicsMax) {
         hasUnsentChanges = false;
         return heartbeat.withPinsVersion(version)
-                .withPinnedTopics(topics.keySet().stream().limit(LeaderPins.TOPICS_MAX + 1L).toList())
+                .withPinnedTopics(topics.keySet().stream().limit(topicsMax + 1L).toList())
                 .withReleased(List.copyOf(released));
     }
 
-    void wanted(List<Wanted> partitions) {
+    public void wanted(List<Wanted> partitions) {
         var now = new LinkedHashSet<>(partitions);
         if (now.equals(wanted)) return;
         wanted = now;
@@ -88,7 +89,7 @@ public final class PinRequests {
     }
 
     /// The partitions that the controller wants handed over, as of its latest response.
-    public Set<Wanted> wanted() {
+    Set<Wanted> wanted() {
         return wanted;
     }
 }

@@ -1,11 +1,8 @@
-package moldau.broker.failover;
+package moldau.replication.leader;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import moldau.base.Clock;
-import moldau.base.sim.Universe;
-import moldau.base.sim.Weather;
 import moldau.wire.message.BrokerHeartbeatResponse;
 import org.junit.jupiter.api.Test;
 
@@ -14,21 +11,20 @@ class LeaderLeaseTest {
     private static final BrokerHeartbeatResponse GRANT =
             BrokerHeartbeatResponse.DEFAULT.withIsFenced(false).withLeaseMs(9_000);
 
-    private final Universe universe = new Universe(1, Weather.CALM);
-    private final Clock clock = universe.host("broker").clock();
+    private final SteppedClock clock = new SteppedClock();
     private long appliedEnd;
     private final LeaderLease lease = new LeaderLease(clock, () -> appliedEnd);
 
     @Test
     void aRenewalCountsWhenItsMetadataIsAppliedAndFromWhenItWasAskedFor() {
         long sentNanos = clock.nowNanos();
-        universe.run(8 * SECOND);
+        clock.pass(8 * SECOND);
         lease.renew(GRANT.withLeaseMetadataEnd(5), sentNanos, 1_500);
         assertFalse(lease.isHeld());
 
         appliedEnd = 5;
         assertTrue(lease.isHeld());
-        universe.run(SECOND);
+        clock.pass(SECOND);
         assertFalse(lease.isHeld());
     }
 
@@ -37,7 +33,7 @@ class LeaderLeaseTest {
         lease.renew(GRANT, clock.nowNanos(), 1_500);
         for (; appliedEnd < 30; appliedEnd++) {
             lease.renew(GRANT.withLeaseMetadataEnd(appliedEnd + 2), clock.nowNanos(), 1_500);
-            universe.run(SECOND);
+            clock.pass(SECOND);
             assertTrue(lease.isHeld());
         }
     }

@@ -1,0 +1,99 @@
+package moldau.replication.leader;
+
+import java.util.Set;
+import java.util.function.Predicate;
+import moldau.wire.Uuid;
+
+/// The state machine that decides for the leaders on one event loop which writes they accept, which they acknowledge
+/// alone, and when they give way. It does no I/O: its effects go to a [LeaderHost], and into the broker's heartbeats.
+///
+/// ```text
+///   state                  of             rules
+///   LeaderLease.State      the broker     LeaseCheck        whether another broker may lead by now
+///   PinnedTopics.State     a topic        PinnedTopics      whether suspicion may replace the leader
+///   HandoverStage          a partition    LeaderHandovers   how a pinned partition is given up
+/// ```
+///
+/// Unless the machine [#isIdle], its driver calls [#check] every [LeaderTimes#CHECK_MS].
+public final class LeaderAuthority<P extends LedPartition> {
+    private final LeaderLease lease;
+    private final PinRequests requests;
+    private final PinnedTopics pins;
+    private final LeaseCheck<P> doubts;
+    private final LeaderHandovers<P> handovers;
+
+    /// The lease and the requests are shared by all event loops of the broker.
+    public LeaderAuthority(LeaderHost<P> host, LeaderLease lease, PinRequests requests) {
+        LeaderTimes.checkRelations();
+        this.lease = lease;
+        this.requests = requests;
+        this.pins = new PinnedTopics(host, requests);
+        this.doubts = new LeaseCheck<>(host, lease, pins);
+        this.handovers = new LeaderHandovers<>(host, pins);
+    }
+
+    /// A producer has sent a batch.
+    public WriteVerdict admit(P partition, WriteKind kind, long nowMs) {
+        assert partition.isLeader() : partition;
+        if (kind != WriteKind.IDEMPOTENT) pins.pin(partition, kind, nowMs);
+        if (kind == WriteKind.UNACKNOWLEDGED) handovers.cancel(partition, nowMs);
+        if (handovers.stage(partition).stopsWrites()) return WriteVerdict.HANDING_OVER;
+        return doubts.isCutOff(partition, kind, nowMs) ? WriteVerdict.CUT_OFF : WriteVerdict.APPEND;
+    }
+
+    /// A batch with `acks=1` is in the log.
+    ///
+    /// @return false if it has to wait until it is committed, or until the host is told what to do with it
+    public boolean acknowledgesAlone(P partition, long nowMs) {
+        return doubts.acknowledgesAlone(partition, nowMs);
+    }
+
+    /// A share group has locked records. Only this leader knows, so another one would deliver them again.
+    public void recordsLocked(P partition, long nowMs) {
+        assert partition.isLeader() : partition;
+        pins.pin(partition, WriteKind.PLAIN, nowMs);
+    }
+
+    /// Whether the writes that wait for the followers should rather look for another leader.
+    public boolean isCutOff(P partition, long nowMs) {
+        return doubts.isCutOff(partition, WriteKind.IDEMPOTENT, nowMs);
+    }
+
+    /// The metadata has this version of the broker's own pins, and these topics pinned by any broker.
+    public void pinsStored(long version, Predicate<Uuid> byAnyBroker) {
+        pins.stored(version, byAnyBroker);
+    }
+
+    public void topicDeleted(Uuid topicId) {
+        pins.deleted(topicId);
+    }
+
+    /// The event loop has applied a change of the metadata.
+    public void metadataApplied(long nowMs) {
+        doubts.check(nowMs);
+    }
+
+    /// Time has passed.
+    public void check(long nowMs) {
+        doubts.check(nowMs);
+        handovers.check(lease.isHeld() ? requests.wanted() : Set.of(), nowMs);
+        pins.expire(nowMs);
+    }
+
+    public boolean isIdle() {
+        return pins.isEmpty() && doubts.isIdle() && handovers.isIdle() && requests.wanted().isEmpty();
+    }
+
+    /// Lets all partitions accept writes again, because the driver will not call [#check] for a while.
+    public void cancelHandovers(long nowMs) {
+        handovers.cancelAll(nowMs);
+    }
+
+    PinnedTopics.State pin(P partition) {
+        return pins.state(partition);
+    }
+
+    HandoverStage handover(P partition) {
+        return handovers.stage(partition);
+    }
+}

@@ -1,0 +1,192 @@
+package moldau.replication.leader;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import moldau.replication.isr.Durability;
+import moldau.replication.isr.Leading;
+import moldau.replication.isr.Replicas;
+import moldau.wire.Uuid;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
+
+/// Plays a transcript to broker 1, which leads one partition with all replicas in sync. Each line has an event, and
+/// after `=>` all that follows from it: results, effects and changes of state.
+final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
+    /// The beginning of many transcripts.
+    static final String PINNED = """
+            acks=1 write                      => waits, pin REQUESTED
+            controller stores the pins        => acknowledged, pin IN_FORCE
+            """;
+
+    private static final Uuid TOPIC = new Uuid(7, 7);
+    private static final BrokerHeartbeatResponse GRANT =
+            BrokerHeartbeatResponse.DEFAULT.withIsFenced(false).withLeaseMs(9_000);
+
+    private final List<String> seen = new ArrayList<>();
+    private final Map<String, Object> states = new HashMap<>();
+    private final SteppedClock clock = new SteppedClock();
+    private final LeaderLease lease = new LeaderLease(clock, () -> 0);
+    private final PinRequests pins = new PinRequests();
+    private final LeaderAuthority<LedPartition> authority = new LeaderAuthority<>(this, lease, pins);
+    private Leading leading;
+    private long fetches;
+    private boolean reachesController = true;
+
+    private LeaderTranscript(int replicas) {
+        int[] ids = IntStream.rangeClosed(1, replicas).toArray();
+        leading = new Leading(
+                new Leading.Start(0, 0, 0, 0), new Replicas(1, ids, ids, 1, 0), Durability.REPLICATED, clock.nowMs());
+        lease.watched(true);
+        renew();
+        followersFetch();
+        noteStates();
+    }
+
+    static void play(int replicas, String transcript) {
+        var leader = new LeaderTranscript(replicas);
+        List<String> expected = transcript.lines().map(each -> each.replaceAll(" +", " ")).toList();
+        List<String> actual = expected.stream().map(each -> leader.line(each.split(" =>")[0])).toList();
+        assertEquals(String.join("\n", expected), String.join("\n", actual));
+    }
+
+    private String line(String event) {
+        seen.clear();
+        if (event.endsWith(" ms pass")) pass(Long.parseLong(event.split(" ")[0]));
+        else happen(event);
+        noteStates();
+        return seen.isEmpty() ? event : event + " => " + String.join(", ", seen);
+    }
+
+    private void happen(String event) {
+        switch (event) {
+            case "idempotent write" -> write(WriteKind.IDEMPOTENT);
+            case "acks=1 write" -> write(WriteKind.PLAIN);
+            case "acks=0 write" -> write(WriteKind.UNACKNOWLEDGED);
+            case "share group locks records" -> authority.recordsLocked(this, clock.nowMs());
+            case "followers fetch" -> followersFetch();
+            case "followers are dead" -> lease.deadPeers(Set.of(2, 3));
+            case "followers name a newer epoch" -> List.of(2, 3).forEach(leading::newerEpochNamedBy);
+            case "controller is lost" -> reachesController = false;
+            case "controller is back" -> reachesController = true;
+            case "controller has no fast failover" -> {
+                reachesController = false;
+                lease.renew(GRANT.withLeaseMs(0), clock.nowNanos(), 0);
+            }
+            case "controller stores the pins" -> {
+                authority.pinsStored(heartbeat().pinsVersion(), heartbeat().pinnedTopics()::contains);
+                authority.metadataApplied(clock.nowMs());
+            }
+            case "controller suspects" -> pins.wanted(List.of(new Wanted(TOPIC, 0)));
+            case "controller trusts" -> pins.wanted(List.of());
+            case "topic is deleted" -> authority.topicDeleted(TOPIC);
+            case "another broker leads" -> {
+                leading = null;
+                authority.metadataApplied(clock.nowMs());
+            }
+            case "driver fails" -> authority.cancelHandovers(clock.nowMs());
+            default -> throw new IllegalArgumentException(event);
+        }
+    }
+
+    private void write(WriteKind kind) {
+        WriteVerdict verdict = authority.admit(this, kind, clock.nowMs());
+        if (verdict == WriteVerdict.APPEND) leading.appended(leading.endOffset() + 1);
+        if (verdict != WriteVerdict.APPEND || kind != WriteKind.PLAIN) seen.add(verdict.name());
+        else seen.add(authority.acknowledgesAlone(this, clock.nowMs()) ? "acknowledged" : "waits");
+    }
+
+    /// A follower is known to have taken a response only when it sends its next fetch.
+    private void followersFetch() {
+        for (int id : new int[] {2, 3, 2, 3}) {
+            leading.askedBy(id, ++fetches, 500);
+            leading.fetched(new Leading.Follower(id, 1, 0), leading.endOffset(), clock.nowMs());
+        }
+    }
+
+    private void pass(long ms) {
+        for (long endMs = clock.nowMs() + ms; clock.nowMs() < endMs; ) {
+            clock.pass(Math.min(endMs - clock.nowMs(), LeaderTimes.CHECK_MS) * 1_000_000);
+            renew();
+            if (!authority.isIdle()) authority.check(clock.nowMs());
+            noteStates();
+        }
+    }
+
+    private void renew() {
+        if (reachesController) lease.renew(GRANT, clock.nowNanos(), 1_500);
+    }
+
+    private BrokerHeartbeatRequest heartbeat() {
+        return pins.addTo(BrokerHeartbeatRequest.DEFAULT, 1);
+    }
+
+    /// Also checks that the next heartbeat tells the controller the same.
+    private void noteStates() {
+        note("lease", lease.state());
+        note("pin", authority.pin(this));
+        note("handover", authority.handover(this));
+        assertEquals(authority.pin(this) == PinnedTopics.State.NONE, heartbeat().pinnedTopics().isEmpty());
+        assertEquals(authority.handover(this) != HandoverStage.RELEASED, heartbeat().released().isEmpty());
+    }
+
+    private void note(String name, Object state) {
+        if (states.put(name, state) != state) seen.add(name + " " + state);
+    }
+
+    @Override
+    public LedPartition led(Uuid topicId, int index) {
+        return isLeader() ? this : null;
+    }
+
+    @Override
+    public int partitionCount(Uuid topicId) {
+        return 1;
+    }
+
+    @Override
+    public long receivesUntilMs(int follower) {
+        return 0;
+    }
+
+    @Override
+    public void writeGathered() {
+        // A transcript writes at once.
+    }
+
+    @Override
+    public void acknowledgeAlone(LedPartition partition) {
+        seen.add("acknowledged");
+    }
+
+    @Override
+    public void sendProducersAway(LedPartition partition) {
+        seen.add("sent away");
+    }
+
+    @Override
+    public Uuid topicId() {
+        return TOPIC;
+    }
+
+    @Override
+    public int index() {
+        return 0;
+    }
+
+    @Override
+    public boolean isLeader() {
+        return leading != null;
+    }
+
+    @Override
+    public Leading leading() {
+        return leading;
+    }
+}
