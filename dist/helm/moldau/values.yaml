@@ -128,6 +128,8 @@ serviceAccount:
 
 podAnnotations: {}
 podLabels: {}
+# Whether the platform assigns the user and the groups in place of the 1000 below: true, false, or auto for OpenShift.
+assignedUser: auto
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000

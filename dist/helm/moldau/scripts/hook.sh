@@ -12,6 +12,12 @@ export KAFKA_OPTS='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1'
 
 has_pod() { getent hosts "$SET_NAME-$1.$POD_DOMAIN" > /dev/null; }
 
+# A Service's name resolves without any pod. Argo CD runs the first hook before the release has a Service of its own.
+has_dns() {
+  local namespace=${POD_DOMAIN#*.}
+  getent hosts "$SET_NAME.$namespace" > /dev/null || getent hosts "kubernetes.default.${namespace#*.}" > /dev/null
+}
+
 is_any_ready() {
   local each
   for each in ${servers//,/ }; do
@@ -58,9 +64,9 @@ if ! is_any_ready || ! surplus=$(surplus_brokers); then
     echo "the cluster does not respond, so broker $REPLICAS cannot be drained: repair it before you scale it down" >&2
     exit 1
   fi
-  # The Service's name resolves without any pod. If it does not, a pod that is about to go would not be found either.
-  if [ "$1" = before ] && ! getent hosts "$SET_NAME.${POD_DOMAIN#*.}" > /dev/null; then
-    echo "DNS does not find the Service $SET_NAME, so brokers could go without a drain: let this Job reach DNS" >&2
+  # Without DNS, a pod that is about to go would not be found.
+  if [ "$1" = before ] && ! has_dns; then
+    echo "DNS finds no Service, so brokers could go without a drain: let this Job reach DNS" >&2
     exit 1
   fi
   apply_file

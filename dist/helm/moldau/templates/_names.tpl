@@ -46,11 +46,29 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/component: node
 {{- end -}}
 
+{{/*
+OpenShift assigns a pod's user and groups, and refuses the image's 1000. Ids that the operator has chosen stay, and so do
+those of a release whose pods already run with them.
+*/}}
+{{- define "moldau.podSecurityContext" -}}
+{{- $context := .Values.podSecurityContext | default dict | deepCopy -}}
+{{- $isAssigned := .Values.assignedUser -}}
+{{- if not (kindIs "bool" $isAssigned) -}}
+  {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "moldau.name" .) -}}
+  {{- $runsWithIds := and (dig "status" "replicas" 0 $installed) (dig "spec" "template" "spec" "securityContext" "runAsUser" 0 $installed) -}}
+  {{- $isAssigned = and (.Capabilities.APIVersions.Has "security.openshift.io/v1") (not $runsWithIds) -}}
+{{- end -}}
+{{- range list "runAsUser" "runAsGroup" "fsGroup" -}}
+  {{- if and $isAssigned (eq (get $context . | int) 1000) }}{{ $_ := unset $context . }}{{ end -}}
+{{- end -}}
+{{- toJson $context -}}
+{{- end -}}
+
 {{- define "moldau.pod" -}}
 # A Service named kafka would add variables such as KAFKA_PORT, which a node reads as settings.
 enableServiceLinks: false
 automountServiceAccountToken: false
-securityContext: {{ toJson .Values.podSecurityContext }}
+securityContext: {{ include "moldau.podSecurityContext" . }}
 nodeSelector: {{ toJson .Values.nodeSelector }}
 tolerations: {{ toJson .Values.tolerations }}
 {{- with .Values.image.pullSecrets }}

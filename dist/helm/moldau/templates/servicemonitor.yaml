@@ -6,7 +6,8 @@ metadata:
   namespace: {{ quote .Release.Namespace }}
   labels: {{ include "moldau.labels" . | fromYaml | merge (deepCopy .Values.serviceMonitor.labels) | toJson }}
 spec:
-  # The supplied alerts and dashboards expect the job to be named moldau.
+  # The supplied alerts and dashboards expect the job to be named moldau. They tell releases apart by the labels
+  # namespace and service, which the Prometheus Operator adds.
   jobLabel: app.kubernetes.io/name
   selector:
     matchLabels: {{- include "moldau.selector" . | nindent 6 }}

@@ -6,10 +6,17 @@ import java.util.List;
 final class AlertRules {
     record Alert(String name, String severity, int minutes, String query, String summary) {}
 
+    /// The labels that tell clusters apart. Operators set `cluster`, and the Prometheus Operator gives each release of
+    /// the chart its `namespace` and `service`. Every aggregation keeps them all.
+    static final List<String> CLUSTER_LABELS = List.of("job", "cluster", "namespace", "service");
+    private static final String CLUSTER = String.join(", ", CLUSTER_LABELS);
+    /// Selects Moldau's nodes in the metrics that other programs have too.
+    private static final String NODES = "{job=~\"moldau.*\"}";
+
     static final List<Alert> ALL = List.of(
-            critical("NodeDown", 1, "up{job=\"moldau\"} == 0", "The node is not responding."),
+            critical("NodeDown", 1, "up" + NODES + " == 0", "The node is not responding."),
             critical("NoSingleController", 1,
-                    "sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) != 1",
+                    "sum by (" + CLUSTER + ") (kafka_controller_kafkacontroller_activecontrollercount) != 1",
                     "The cluster does not have exactly one active controller. Run moldau quorum status."),
             critical("PartitionsWithoutLeader", 1, "kafka_controller_kafkacontroller_offlinepartitionscount > 0",
                     "Partitions are offline: clients cannot produce to them or consume from them."),
@@ -58,13 +65,14 @@ final class AlertRules {
                     "Mirror {{ $labels.subject }} does not keep up with its source."),
             warning("GroupFallsBehind", 0, warned("group-falls-behind"),
                     "The consumer lag of group {{ $labels.subject }} is growing."),
-            warning("GroupBehind", 10, "max by (job, consumergroup) (kafka_consumergroup_lag_seconds) > 300",
+            warning("GroupBehind", 10,
+                    "max by (" + CLUSTER + ", consumergroup) (kafka_consumergroup_lag_seconds) > 300",
                     "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."),
             warning("ReplicasBehind", 10, "kafka_server_replicamanager_underreplicatedpartitions > 0",
                     "Partitions are under-replicated."),
             warning("LoopsBusy", 10, "kafka_network_socketserver_networkprocessoravgidlepercent < 0.2",
                     "The event loops are over 80% busy. Raise moldau.loops or add a broker."),
-            warning("FewFilesLeft", 10, "process_open_fds{job=\"moldau\"} / process_max_fds > 0.9",
+            warning("FewFilesLeft", 10, "process_open_fds" + NODES + " / process_max_fds > 0.9",
                     "The node uses over 90% of its file descriptors. Raise the limit."));
 
     private AlertRules() {}
@@ -81,7 +89,7 @@ final class AlertRules {
     private static String warned(String rule) {
         boolean isOfNode = rule.matches("(disk|certificate|node|uploads|compaction|stray)-.*");
         String told = "moldau_warning{rule=\"" + rule + "\"}";
-        return isOfNode ? told : "max by (job, subject) (" + told + ")";
+        return isOfNode ? told : "max by (" + CLUSTER + ", subject) (" + told + ")";
     }
 
     static String yaml() {

@@ -16,7 +16,7 @@ final class GrafanaBoards {
     /// @param legend null for a single figure
     record Panel(String title, String unit, String legend, String query) {
         Panel {
-            query = query.replace("{", "{job=\"$job\",").replace(",}", "}");
+            query = query.replace("{", "{" + chosen(AlertRules.CLUSTER_LABELS) + ",").replace(",}", "}");
         }
     }
 
@@ -25,7 +25,7 @@ final class GrafanaBoards {
 
     record Board(String name, String title, List<Choice> choices, List<Panel> panels) {}
 
-    private static final Choice JOB = new Choice("job", "kafka_server_raftmetrics_current_epoch", "job");
+    private static final String OF_EVERY_NODE = "kafka_server_raftmetrics_current_epoch";
 
     private static final List<Panel> CLUSTER = List.of(
             figure("Brokers", "max(kafka_brokers{})"),
@@ -68,9 +68,9 @@ final class GrafanaBoards {
                     "kafka_consumergroup_members{consumergroup=~\"$group\"}"));
 
     static final List<Board> ALL = List.of(
-            new Board("cluster", "Moldau: cluster", List.of(JOB), CLUSTER),
+            new Board("cluster", "Moldau: cluster", List.of(), CLUSTER),
             new Board("topics-and-groups", "Moldau: topics and groups",
-                    List.of(JOB, new Choice("topic", "kafka_topic_partitions", "topic"),
+                    List.of(new Choice("topic", "kafka_topic_partitions", "topic"),
                             new Choice("group", "kafka_consumergroup_members", "consumergroup")), TOPICS));
 
     private GrafanaBoards() {}
@@ -87,17 +87,28 @@ final class GrafanaBoards {
         return "rate(" + counter + "[$__rate_interval])";
     }
 
+    /// A label that the nodes lack has the empty value, which matches them.
+    private static String chosen(List<String> labels) {
+        return String.join(",", labels.stream().map(each -> each + "=\"$" + each + "\"").toList());
+    }
+
+    /// @param within the labels that are chosen before this one
+    private static String variable(Choice choice, List<String> within, boolean takesSeveral) {
+        return "{\"name\": \"%s\", \"type\": \"query\", %s, \"refresh\": 2, \"sort\": 1,%s\n \"query\": %s}".formatted(
+                choice.name, SOURCE,
+                takesSeveral ? " \"multi\": true, \"includeAll\": true, \"allValue\": \".*\"," : "",
+                quoted("label_values(" + choice.metric + "{" + chosen(within) + "}, " + choice.label + ")"));
+    }
+
     static String json(Board board) {
         var choices = new ArrayList<>(List.of(
                 "{\"name\": \"datasource\", \"type\": \"datasource\", \"query\": \"prometheus\"}"));
-        for (Choice each : board.choices) {
-            String query = "label_values(" + each.metric + (each == JOB ? "" : "{job=\"$job\"}") + ", " + each.label
-                    + ")";
-            choices.add("{\"name\": \"%s\", \"type\": \"query\", %s, \"refresh\": 2, \"sort\": 1,%s\n \"query\": %s}"
-                    .formatted(each.name, SOURCE,
-                            each == JOB ? "" : " \"multi\": true, \"includeAll\": true, \"allValue\": \".*\",",
-                            quoted(query)));
+        List<String> labels = AlertRules.CLUSTER_LABELS;
+        for (String each : labels) {
+            List<String> before = labels.subList(0, labels.indexOf(each));
+            choices.add(variable(new Choice(each, OF_EVERY_NODE, each), before, false));
         }
+        for (Choice each : board.choices) choices.add(variable(each, labels, true));
         var panels = new ArrayList<String>();
         int x = 0;
         int y = 0;

@@ -56,4 +56,12 @@ class MonitoringFilesTest {
             assertEquals(each.getValue(), Files.readString(file), REMEDY);
         }
     }
+
+    @Test
+    void noAlertAddsUpTheNodesOfSeveralClusters() {
+        var mixing = Pattern.compile("\\b(sum|min|max|avg|count)\\b(?! by \\("
+                + String.join(", ", AlertRules.CLUSTER_LABELS) + ")");
+
+        assertEquals(List.of(), AlertRules.ALL.stream().filter(each -> mixing.matcher(each.query()).find()).toList());
+    }
 }

@@ -106,7 +106,7 @@ class PrometheusTest {
             assertEquals(board.panels().size(), queries.size());
             for (String each : queries) {
                 String query = each.replace("$job", "moldau").replace("$topic", ".*").replace("$group", "readers")
-                        .replace("$__rate_interval", "1m");
+                        .replace("$__rate_interval", "1m").replaceAll("\\$(cluster|namespace|service)", "");
                 assertFalse(values(query).isEmpty(), query);
             }
             for (GrafanaBoards.Choice each : board.choices()) {

@@ -86,4 +86,13 @@ class ChartHookTest {
         runHook(1, down + "getent() { :; }\n", "");
         runHook(1, down + "getent() { return 2; }\n", "");
     }
+
+    @Test
+    void theJobBeforeAFirstInstallationPassesInAnEmptyNamespace() throws Exception {
+        runHook(0, """
+                POD_DOMAIN=moldau-pods.kafka.svc.cluster.local
+                timeout() { return 1; }
+                getent() { [ "$2" = kubernetes.default.svc.cluster.local ]; }
+                """, "");
+    }
 }
