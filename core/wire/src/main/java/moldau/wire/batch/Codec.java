@@ -2,6 +2,7 @@ package moldau.wire.batch;
 
 import java.util.List;
 import moldau.base.fault.Malformed;
+import moldau.base.os.CodecDirectory;
 
 /// How the records of a batch are compressed. The ordinal is the number in the batch's attributes.
 ///
@@ -79,6 +80,7 @@ public enum Codec {
     }
 
     Pack pack() {
+        prepare();
         try {
             return switch (this) {
                 case NONE -> throw new AssertionError("nothing to pack");
@@ -94,6 +96,7 @@ public enum Codec {
 
     /// @param magic of the batch: magic 0 has a quirk in lz4
     Unpack unpack(int magic, PieceLimit limit) {
+        prepare();
         try {
             return switch (this) {
                 case NONE -> throw new AssertionError("nothing to unpack");
@@ -105,6 +108,11 @@ public enum Codec {
         } catch (LinkageError e) {
             throw missing(e);
         }
+    }
+
+    /// The library for lz4 falls back on Java by itself.
+    private void prepare() {
+        if (this == SNAPPY || this == ZSTD) CodecDirectory.choose();
     }
 
     private IllegalStateException missing(LinkageError cause) {

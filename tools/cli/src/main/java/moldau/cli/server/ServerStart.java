@@ -9,6 +9,7 @@ import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
+import moldau.base.os.CodecDirectory;
 import moldau.base.os.LibraryWorld;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
@@ -149,6 +150,13 @@ public final class ServerStart {
         for (String each : settings.warnings()) log.warn(each);
     }
 
+    private static void prepareCodecs(NodeSettings settings) {
+        if (CodecDirectory.choose(settings.logDirs())) return;
+        LoggerFactory.getLogger(ServerStart.class).error("Records that are compressed with snappy or zstd will be"
+                + " rejected, because every directory for their native code is read-only or mounted with noexec. Name"
+                + " another one with KAFKA_OPTS=-Djava.io.tmpdir=DIRECTORY");
+    }
+
     /// @param tookMs until clients could use it
     private record Started(Server server, long tookMs) {}
 
@@ -156,6 +164,7 @@ public final class ServerStart {
         Ending ending = null;
         try {
             if (formats) FirstFormat.ifEmpty(settings, clusterId);
+            prepareCodecs(settings);
             Server server = Server.launch(settings, clusterId);
             ending = new Ending(server);
             // A client of the node's services has failed. Its service opens another.
