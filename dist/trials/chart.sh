@@ -81,10 +81,17 @@ END
     extraEnv: [{name: "KAFKA_JVM_PERFORMANCE_OPTS", value: "-Xmx256m -XX:TieredStopAtLevel=1"}]}' > "$WORK/values.json"
   refuse_values
   render_console
+  render_for_openshift
   release --set stopWaitSeconds=0 > /dev/null
   rolled_out
   [ "$(client broker ls | awk 'NR > 1 { print $3 }' | sort | xargs)" = "a b c" ] || fail "the brokers are not in three racks"
   step "three pods in three racks serve a user from a Secret over TLS"
+}
+
+render_for_openshift() {
+  local render=(helm template moldau "$CHART" --api-versions security.openshift.io/v1)
+  [[ $("${render[@]}") != *:1000* ]] || fail "the chart names its own user on OpenShift"
+  [[ $("${render[@]}" --set assignedUser=false) == *'"runAsUser":1000'* ]] || fail "assignedUser=false has no effect"
 }
 
 refused() { # words of the refusal, command...

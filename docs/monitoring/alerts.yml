@@ -3,12 +3,12 @@ groups:
   - name: moldau
     rules:
       - alert: NodeDown
-        expr: up{job="moldau"} == 0
+        expr: up{job=~"moldau.*"} == 0
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The node is not responding."}
       - alert: NoSingleController
-        expr: sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) != 1
+        expr: sum by (job, cluster, namespace, service) (kafka_controller_kafkacontroller_activecontrollercount) != 1
         for: 1m
         labels: {severity: critical}
         annotations: {summary: "The cluster does not have exactly one active controller. Run moldau quorum status."}
@@ -38,7 +38,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "The disk of {{ $labels.subject }} is full, or will be soon."}
       - alert: GroupAboutToLoseRecords
-        expr: max by (job, subject) (moldau_warning{rule="retention-overtakes"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="retention-overtakes"})
         for: 0m
         labels: {severity: critical}
         annotations: {summary: "Retention will delete records that group {{ $labels.subject }} has not consumed."}
@@ -48,7 +48,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "The node's health check fails. The node's log says why."}
       - alert: TopicNotCreated
-        expr: max by (job, subject) (moldau_warning{rule="topic-not-created"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="topic-not-created"})
         for: 0m
         labels: {severity: critical}
         annotations: {summary: "A topic that clients wait for cannot be created. The node's log says why."}
@@ -63,17 +63,17 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "A partition is no longer compacted. The node's log says why."}
       - alert: InternalError
-        expr: max by (job, subject) (moldau_warning{rule="internal-error"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="internal-error"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "A bug has ended a part of the node. The node's log has the stack trace."}
       - alert: AuditLogFails
-        expr: max by (job, subject) (moldau_warning{rule="audit-log-fails"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="audit-log-fails"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The audit log cannot be written, or has lost entries. The node's log says why."}
       - alert: SettingIgnored
-        expr: max by (job, subject) (moldau_warning{rule="setting-ignored"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="setting-ignored"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "A stored setting has a value that the node cannot use. The node's log says which."}
@@ -83,12 +83,12 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."}
       - alert: BalancerStalled
-        expr: max by (job, subject) (moldau_warning{rule="balancer-stalled"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="balancer-stalled"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The balancer cannot make a move that is needed. The console's Cluster page says why."}
       - alert: BalanceAdvised
-        expr: max by (job, subject) (moldau_warning{rule="balance-advised"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="balance-advised"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Replicas or leaders should move. The console's Cluster page shows which."}
@@ -98,37 +98,37 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Logs that are not assigned to the broker take up its disk. The node's log says why they stay."}
       - alert: BackupFails
-        expr: max by (job, subject) (moldau_warning{rule="backup-fails"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="backup-fails"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Scheduled backups fail or are overdue. The node's log says why."}
       - alert: BackupUnencrypted
-        expr: max by (job, subject) (moldau_warning{rule="backup-unencrypted"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="backup-unencrypted"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Scheduled backups store credentials or protected records in clear text. Give them a key pair."}
       - alert: QueueAtLimit
-        expr: max by (job, subject) (moldau_warning{rule="queue-at-limit"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="queue-at-limit"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Share group {{ $labels.subject }} holds back due records. The node's log says why."}
       - alert: MirrorStopped
-        expr: max by (job, subject) (moldau_warning{rule="mirror-stopped"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="mirror-stopped"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Mirror {{ $labels.subject }} has stopped a partition. Run moldau mirror status."}
       - alert: MirrorBehind
-        expr: max by (job, subject) (moldau_warning{rule="mirror-behind"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="mirror-behind"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Mirror {{ $labels.subject }} does not keep up with its source."}
       - alert: GroupFallsBehind
-        expr: max by (job, subject) (moldau_warning{rule="group-falls-behind"})
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="group-falls-behind"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The consumer lag of group {{ $labels.subject }} is growing."}
       - alert: GroupBehind
-        expr: max by (job, consumergroup) (kafka_consumergroup_lag_seconds) > 300
+        expr: max by (job, cluster, namespace, service, consumergroup) (kafka_consumergroup_lag_seconds) > 300
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."}
@@ -143,7 +143,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The event loops are over 80% busy. Raise moldau.loops or add a broker."}
       - alert: FewFilesLeft
-        expr: process_open_fds{job="moldau"} / process_max_fds > 0.9
+        expr: process_open_fds{job=~"moldau.*"} / process_max_fds > 0.9
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The node uses over 90% of its file descriptors. Raise the limit."}
