@@ -1,10 +1,13 @@
 package moldau.client.admin;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -12,8 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,26 +32,30 @@ import moldau.client.common.errors.UnknownServerException;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 
-/// Runs the calls of one [Admin]. Each call blocks on a thread of its own and is retried until its timeout. The
-/// engine's exceptions are converted to those of Kafka's API.
+/// Runs the calls of one [Admin]. A call waits for its turn in [CallOrder] and for its retries without a thread. Each
+/// attempt borrows one from a pool. The engine's exceptions are converted to those of Kafka's API.
 final class CallRunner {
     /// The errors after which a call is retried, because a leader, coordinator or controller has moved or is not ready.
     private static final Set<Short> PASSING = Set.of(Errors.NOT_CONTROLLER, Errors.NOT_COORDINATOR,
             Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_LEADER_OR_FOLLOWER,
             Errors.LEADER_NOT_AVAILABLE);
 
-    /// A call in progress.
-    ///
-    /// @param ended counts down when the call's thread has finished; unlike a join, this also works before the thread
-    ///     has started
-    private record OpenCall(CompletableFuture<?> answer, CountDownLatch ended) {}
-
+    private static final long IDLE_THREAD_SECONDS = 10;
     private final int defaultTimeoutMs;
     private final int retries;
     private final Links links;
     private final int threadsMax;
-    private final Map<Thread, OpenCall> underWay = new ConcurrentHashMap<>();
+    private final CallOrder order = new CallOrder();
+    /// The pool has no limit, because the program's callbacks run on it and may block.
+    private final ThreadPoolExecutor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
+            TimeUnit.SECONDS, new SynchronousQueue<>(), Thread.ofVirtual().name("admin-call").factory(),
+            (afterClose, _) -> Thread.startVirtualThread(afterClose));
+    private final CallThreads ofAllCalls;
+    private final Set<Step<?>> underWay = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> inCallback = ConcurrentHashMap.newKeySet();
     private boolean closing;
+    /// Whether closing has stopped waiting. The calls that it fails must not let those behind them start.
+    private volatile boolean isCut;
 
     CallRunner(Links links, int retries) {
         this(links, retries, CallThreads.RUNNING_MAX);
@@ -54,19 +64,23 @@ final class CallRunner {
     /// @param threadsMax how many keys of one call are worked on at once
     CallRunner(Links links, int retries, int threadsMax) {
         this.threadsMax = threadsMax;
+        this.ofAllCalls = new CallThreads(2 * threadsMax, pool);
         this.links = links;
         this.defaultTimeoutMs = (int) links.timeoutMs();
         this.retries = retries;
     }
 
     <A> KafkaFuture<A> later(AbstractOptions<?> options, Supplier<A> question) {
-        return KafkaFuture.of(startCall(options, question, new CallThreads(1)));
+        var call = new Call(options);
+        KafkaFuture<A> future = forProgram(call.step(question));
+        call.submit(Set.of());
+        return future;
     }
 
     /// Runs a call that returns no value.
-    KafkaFuture<Void> done(AbstractOptions<?> options, Runnable order) {
+    KafkaFuture<Void> done(AbstractOptions<?> options, Runnable action) {
         return later(options, () -> {
-            order.run();
+            action.run();
             return null;
         });
     }
@@ -76,33 +90,42 @@ final class CallRunner {
     /// @param answer extracts a key's result from the response, or throws that key's error
     <K, A, V> Map<K, KafkaFuture<V>> each(
             AbstractOptions<?> options, Collection<K> keys, Supplier<A> question, BiFunction<A, K, V> answer) {
+        return each(options, keys, keys, question, answer);
+    }
+
+    /// As above, for a call that changes something else than its keys, such as a group.
+    <K, A, V> Map<K, KafkaFuture<V>> each(AbstractOptions<?> options, Collection<?> subjects, Collection<K> keys,
+            Supplier<A> question, BiFunction<A, K, V> answer) {
         var futures = new LinkedHashMap<K, KafkaFuture<V>>();
         if (keys.isEmpty()) return futures;
-        var all = new CompletableFuture<A>();
-        for (K key : keys) {
-            futures.put(key, KafkaFuture.of(withTranslatedErrors(all.thenApply(it -> answer.apply(it, key)))));
-        }
-        start(options, question, all, new CallThreads(1));
+        var call = new Call(options);
+        CompletableFuture<A> all = call.step(question);
+        for (K key : keys) futures.put(key, forProgram(all.thenApply(it -> answer.apply(it, key))));
+        call.submit(subjects);
         return futures;
     }
 
     /// Runs a separate request for each key.
     <K, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
-        var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-        var threads = new CallThreads(threadsMax);
-        for (K key : keys) {
-            futures.computeIfAbsent(key, _ -> KafkaFuture.of(startCall(options, () -> question.apply(key), threads)));
-        }
-        return futures;
+        var call = new Call(options);
+        return call.submitEach(call.start, keys, question);
     }
 
     /// Runs a separate request for each entry. The map is read at once, so the caller may change it afterwards.
     <K, W, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Map<K, W> wishes, BiFunction<K, W, V> question) {
-        var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-        var threads = new CallThreads(threadsMax);
-        wishes.forEach((key, wish) ->
-                futures.put(key, KafkaFuture.of(startCall(options, () -> question.apply(key, wish), threads))));
-        return futures;
+        var copy = new LinkedHashMap<>(wishes);
+        return one(options, copy.keySet(), key -> question.apply(key, copy.get(key)));
+    }
+
+    /// Runs one request for all keys, and then a step for each key, which may send requests of its own.
+    ///
+    /// @param rest is given the completed future of the first request
+    <K, A, V> Map<K, KafkaFuture<V>> allThenOne(AbstractOptions<?> options, Collection<K> keys, Supplier<A> first,
+            BiFunction<CompletableFuture<A>, K, V> rest) {
+        if (keys.isEmpty()) return new LinkedHashMap<>();
+        var call = new Call(options);
+        CompletableFuture<A> all = call.step(first);
+        return call.submitEach(all, keys, key -> rest.apply(all, key));
     }
 
     /// Runs one request for all entries. An entry that gets a retriable error is retried in a request of its own.
@@ -111,65 +134,143 @@ final class CallRunner {
     /// @param answer converts a part to the entry's result, or throws its error
     <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
             Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
-        if (wishes.isEmpty()) return new LinkedHashMap<>();
-        CompletableFuture<Map<K, P>> first = startCall(options, () -> request.apply(wishes), new CallThreads(1));
         Set<K> read = Collections.synchronizedSet(new HashSet<>());
-        return one(options, wishes, (key, wish) -> {
+        return allThenOne(options, wishes.keySet(), () -> request.apply(wishes), (first, key) -> {
+            W wish = wishes.get(key);
             P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
             if (part == null) throw new UnknownServerException("The response does not mention " + key + ".");
             return answer.apply(key, part);
         });
     }
 
-    private <A> CompletableFuture<A> startCall(AbstractOptions<?> options, Supplier<A> question, CallThreads threads) {
-        var answer = new CompletableFuture<A>();
-        CompletableFuture<A> said = withTranslatedErrors(answer);
-        start(options, question, answer, threads);
-        return said;
-    }
+    /// One call of the program. It consists of one step, or of one for each key.
+    private final class Call {
 
-    private <A> void start(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer,
-            CallThreads threads) {
-        int timeoutMs = Objects.requireNonNullElse(options.timeoutMs(), defaultTimeoutMs);
-        var lastFailure = new AtomicReference<RuntimeException>();
-        var inTime = new CompletableFuture<Void>();
-        var ended = new CountDownLatch(1);
-        Thread thread = Thread.ofVirtual().name("admin-call").unstarted(() -> {
-            try {
-                A found;
-                try {
-                    // The call may have timed out while this thread was queued.
-                    if (answer.isDone() || inTime.isDone()) return;
-                    found = persist(options, question, answer, lastFailure);
-                } finally {
-                    // The program's callbacks come afterwards, because they may wait for another key of this call.
-                    threads.release();
-                }
-                inTime.complete(null);
-                answer.complete(found);
-            } catch (RuntimeException | Error failed) {
-                if (inTime.complete(null)) answer.completeExceptionally(failed);
-            } finally {
-                underWay.remove(Thread.currentThread());
-                ended.countDown();
-            }
-        });
-        synchronized (this) {
-            if (closing) {
-                answer.completeExceptionally(new IllegalStateException("This Admin is closed. Create a new one."));
-                return;
-            }
-            underWay.put(thread, new OpenCall(answer, ended));
-            threads.start(thread);
+        final CompletableFuture<Void> start = new CompletableFuture<>();
+        final CallThreads threads = new CallThreads(threadsMax, ofAllCalls);
+        final AbstractOptions<?> options;
+        final int timeoutMs;
+        private final List<Step<?>> steps = new ArrayList<>();
+
+        Call(AbstractOptions<?> options) {
+            this.options = options;
+            this.timeoutMs = Objects.requireNonNullElse(options.timeoutMs(), defaultTimeoutMs);
         }
-        // The program's callbacks on the future may block, so they must not run on the JDK's single timeout thread.
-        inTime.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionallyAsync(_ -> {
-            thread.interrupt();
-            answer.completeExceptionally(late(timeoutMs, lastFailure.get()));
-            return null;
-        }, Thread::startVirtualThread);
+
+        <A> CompletableFuture<A> step(Supplier<A> question) {
+            var step = new Step<>(this, question);
+            steps.add(step);
+            start.thenRun(step::schedule);
+            return step.answer;
+        }
+
+        <K, V> Map<K, KafkaFuture<V>> submitEach(
+                CompletableFuture<?> after, Collection<K> keys, Function<K, V> question) {
+            var futures = new LinkedHashMap<K, KafkaFuture<V>>();
+            List<Step<V>> ofKeys = new ArrayList<>();
+            for (K key : new LinkedHashSet<>(keys)) {
+                ofKeys.add(new Step<>(this, () -> question.apply(key)));
+                futures.put(key, forProgram(ofKeys.getLast().answer));
+            }
+            steps.addAll(ofKeys);
+            after.whenComplete((_, _) -> ofKeys.forEach(Step::schedule));
+            submit(keys);
+            return futures;
+        }
+
+        void submit(Collection<?> subjects) {
+            synchronized (CallRunner.this) {
+                if (closing) {
+                    var closed = new IllegalStateException("This Admin is closed. Create a new one.");
+                    steps.reversed().forEach(each -> each.abort(closed));
+                    return;
+                }
+                underWay.addAll(steps);
+            }
+            var end = CompletableFuture.allOf(steps.stream().map(it -> it.decided).toArray(CompletableFuture[]::new));
+            // The program's callbacks may block, so they must not run on the JDK's single timeout thread.
+            end.copy().orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionally(_ -> {
+                for (Step<?> each : steps) {
+                    if (each.stop()) pool.execute(() -> each.tell(null, late(timeoutMs, each.lastFailure)));
+                }
+                return null;
+            });
+            order.add(CallEffect.of(options, subjects), timeoutMs, start, end);
+        }
     }
 
+    /// A part of a call that has a result of its own, and is retried until the call's timeout.
+    private final class Step<A> {
+
+        final CompletableFuture<A> answer = new CompletableFuture<>();
+        /// Completes before the answer, because the program's callbacks may wait for a later call.
+        final CompletableFuture<Void> decided = new CompletableFuture<>();
+        final CountDownLatch told = new CountDownLatch(1);
+        volatile RuntimeException lastFailure;
+        private final Call call;
+        private final Supplier<A> question;
+        private volatile FutureTask<A> attempt;
+        private int failures;
+
+        Step(Call call, Supplier<A> question) {
+            this.call = call;
+            this.question = question;
+        }
+
+        void schedule() {
+            if (!decided.isDone()) call.threads.execute(this::run);
+        }
+
+        private void run() {
+            attempt = new FutureTask<>(question::get);
+            if (!decided.isDone() && !isCut) attempt.run();
+            ofAllCalls.release();
+            call.threads.release();
+            if (decided.isDone() || isCut) return;
+            try {
+                A found = attempt.get();
+                if (decided.complete(null)) tell(found, null);
+            } catch (ExecutionException failed) {
+                retryOrFail(failed.getCause());
+            } catch (InterruptedException impossible) {
+                throw new AssertionError("A task that has ended is not waited for", impossible);
+            }
+        }
+
+        private void retryOrFail(Throwable why) {
+            if (why instanceof RuntimeException failure && passes(failure, call.options) && failures++ < retries) {
+                lastFailure = failure;
+                long backoffMs = links.patience().retry().ms(failures, links.random());
+                CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, Runnable::run)
+                        .execute(this::schedule);
+            } else if (decided.complete(null)) {
+                tell(null, why);
+            }
+        }
+
+        /// @return false if the step has its result already
+        boolean stop() {
+            if (!decided.complete(null)) return false;
+            if (attempt != null) attempt.cancel(true);
+            return true;
+        }
+
+        void abort(RuntimeException why) {
+            if (stop()) tell(null, why);
+        }
+
+        void tell(A found, Throwable failure) {
+            boolean isOutermost = inCallback.add(Thread.currentThread());
+            try {
+                if (failure == null) answer.complete(found);
+                else answer.completeExceptionally(failure);
+            } finally {
+                if (isOutermost) inCallback.remove(Thread.currentThread());
+                underWay.remove(this);
+                told.countDown();
+            }
+        }
+    }
     /// Returns the exception for a call that has timed out. If the last attempt exceeded a quota, that error is
     /// returned instead of a timeout, as programs written for Kafka expect.
     ///
@@ -180,25 +281,8 @@ final class CallRunner {
                 + (why == null ? "." : ": " + why.getMessage()), why);
     }
 
-    private <A> A persist(AbstractOptions<?> options, Supplier<A> question, CompletableFuture<A> answer,
-            AtomicReference<RuntimeException> lastFailure) {
-        for (int failures = 1;; failures++) {
-            try {
-                return question.get();
-            } catch (Unreachable | Refused failed) {
-                if (!passes(failed, options) || failures > retries || answer.isDone()) throw failed;
-                lastFailure.set(failed);
-            }
-            try {
-                Thread.sleep(links.patience().retry().ms(failures, links.random()));
-            } catch (InterruptedException _) {
-                throw Unreachable.interrupted();
-            }
-        }
-    }
-
     private static boolean passes(RuntimeException failure, AbstractOptions<?> options) {
-        if (!(failure instanceof Refused refused)) return !((Unreachable) failure).isInterruption();
+        if (!(failure instanceof Refused refused)) return failure instanceof Unreachable it && !it.isInterruption();
         if (options instanceof DescribeProducersOptions it && it.brokerId().isPresent()) return false;
         return refused.code() != Errors.THROTTLING_QUOTA_EXCEEDED
                 ? PASSING.contains(refused.code()) : switch (options) {
@@ -216,14 +300,14 @@ final class CallRunner {
         }
         Runnable finish = () -> {
             await(timeout);
-            underWay.forEach((thread, call) -> {
-                var cut = new TimeoutException("The Admin was closed before the response arrived.");
-                if (call.answer().completeExceptionally(cut)) thread.interrupt();
-            });
+            var cut = new TimeoutException("The Admin was closed before the response arrived.");
+            isCut = true;
+            underWay.forEach(each -> each.abort(cut));
+            pool.shutdown();
             last.run();
         };
         // A future's callback may close the client. It runs on its call's thread, which cannot wait for itself.
-        if (underWay.containsKey(Thread.currentThread())) Thread.startVirtualThread(finish);
+        if (inCallback.contains(Thread.currentThread())) Thread.startVirtualThread(finish);
         else finish.run();
     }
 
@@ -231,16 +315,16 @@ final class CallRunner {
         long began = System.nanoTime();
         long timeoutNanos = TimeUnit.NANOSECONDS.convert(timeout);
         try {
-            for (OpenCall each : underWay.values()) {
-                each.ended().await(timeoutNanos - (System.nanoTime() - began), TimeUnit.NANOSECONDS);
+            for (Step<?> each : underWay) {
+                each.told.await(timeoutNanos - (System.nanoTime() - began), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static <A> CompletableFuture<A> withTranslatedErrors(CompletableFuture<A> answer) {
-        return answer.exceptionallyCompose(why -> CompletableFuture.failedFuture(translated(why)));
+    private static <A> KafkaFuture<A> forProgram(CompletableFuture<A> answer) {
+        return KafkaFuture.of(answer.exceptionallyCompose(why -> CompletableFuture.failedFuture(translated(why))));
     }
 
     private static Throwable translated(Throwable why) {

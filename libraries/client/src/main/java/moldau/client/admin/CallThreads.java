@@ -2,38 +2,43 @@ package moldau.client.admin;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Executor;
 
-/// Limits how many threads of one admin call run at once. A call has a thread for each of its keys, and may have
-/// thousands of keys, such as all partitions of a cluster.
-final class CallThreads {
-    /// Before Java 24, a thread of the operating system stands in for each virtual thread.
-    static final int RUNNING_MAX = Runtime.version().feature() >= 24 ? Integer.MAX_VALUE : 256;
+/// Limits how many requests of an admin call, or of all calls, block a thread at once. A call may have thousands of
+/// keys, such as all partitions of a cluster.
+final class CallThreads implements Executor {
 
-    private final Queue<Thread> waiting = new ArrayDeque<>(1);
+    /// The limit for one call. Before Java 24, a thread of the operating system stands in for each virtual thread.
+    static final int RUNNING_MAX = Runtime.version().feature() >= 24 ? 1 << 20 : 256;
+
+    private final Queue<Runnable> waiting = new ArrayDeque<>(1);
+    private final Executor threads;
     private int free;
 
-    CallThreads(int runningMax) {
-        free = runningMax;
+    CallThreads(int runningMax, Executor threads) {
+        this.free = runningMax;
+        this.threads = threads;
     }
 
-    /// Starts the thread now, or queues it if the limit is reached. The thread must call [#release] once.
-    void start(Thread thread) {
+    /// Starts the task now, or queues it if the limit is reached. The task must call [#release] once.
+    @Override
+    public void execute(Runnable task) {
         synchronized (this) {
             if (free == 0) {
-                waiting.add(thread);
+                waiting.add(task);
                 return;
             }
             free--;
         }
-        thread.start();
+        threads.execute(task);
     }
 
     void release() {
-        Thread next;
+        Runnable next;
         synchronized (this) {
             next = waiting.poll();
             if (next == null) free++;
         }
-        if (next != null) next.start();
+        if (next != null) threads.execute(next);
     }
 }

@@ -157,8 +157,8 @@ final class GroupCalls {
 
     private Map<TopicPartition, KafkaFuture<Void>> commit(
             String group, Map<TopicPartition, OffsetAndMetadata> offsets, AbstractOptions<?> options) {
-        return runner.each(
-                options, offsets.keySet(), () -> engine.groups().commitOffsets(group, offsets), GroupCalls::done);
+        return runner.each(options, Set.of(group), offsets.keySet(),
+                () -> engine.groups().commitOffsets(group, offsets), GroupCalls::done);
     }
 
     DeleteConsumerGroupOffsetsResult deleteConsumerGroupOffsets(
@@ -173,8 +173,8 @@ final class GroupCalls {
 
     private Map<TopicPartition, KafkaFuture<Void>> forget(
             String group, Set<TopicPartition> partitions, AbstractOptions<?> options) {
-        return runner.each(
-                options, partitions, () -> engine.groups().deleteOffsets(group, partitions), GroupCalls::done);
+        return runner.each(options, Set.of(group), partitions,
+                () -> engine.groups().deleteOffsets(group, partitions), GroupCalls::done);
     }
 
     private static Void done(Map<TopicPartition, Short> codes, TopicPartition partition) {

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -165,13 +165,11 @@ final class TopicCalls {
         var wanted = new LinkedHashMap<TopicPartition, Long>();
         topicPartitionOffsets.forEach((partition, spec) -> wanted.put(partition, spec.timestamp()));
         byte isolation = options.isolationLevel().id();
-        CompletableFuture<Map<TopicPartition, moldau.client.Admin.Position>> together = wanted.size() < 2
-                ? CompletableFuture.completedFuture(Map.of())
-                : runner.later(options, () -> engine.offsetsAtOnce(wanted, isolation)).toCompletionStage()
-                        .exceptionally(_ -> Map.of()).toCompletableFuture();
-        return new ListOffsetsResult(runner.one(options, wanted, (partition, timestamp) -> {
-            var at = together.join().get(partition);
-            if (at == null) at = engine.offsets(Map.of(partition, timestamp), isolation).get(partition);
+        Supplier<Map<TopicPartition, moldau.client.Admin.Position>> together =
+                () -> wanted.size() < 2 ? Map.of() : engine.offsetsAtOnce(wanted, isolation);
+        return new ListOffsetsResult(runner.allThenOne(options, wanted.keySet(), together, (found, partition) -> {
+            var at = found.isCompletedExceptionally() ? null : found.join().get(partition);
+            if (at == null) at = engine.offsets(Map.of(partition, wanted.get(partition)), isolation).get(partition);
             return new ListOffsetsResult.ListOffsetsResultInfo(at.offset(), at.timestampMs(),
                     at.leaderEpoch() < 0 ? Optional.empty() : Optional.of(at.leaderEpoch()));
         }));

@@ -3,17 +3,19 @@ package moldau.client.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
+import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.net.Links;
@@ -59,6 +61,40 @@ class CallRunnerTest {
         runner.close(Duration.ofMillis(Long.MAX_VALUE), () -> { });
 
         for (int key : KEYS) assertEquals(-key, answers.get(key).getNow(null));
+    }
+
+    @Test
+    void changesOfOneSubjectKeepTheirOrderThroughRetries() throws Exception {
+        var retrying = new CallRunner(links, 1, THREADS);
+        List<Integer> applied = new CopyOnWriteArrayList<>();
+        for (int change : KEYS) {
+            retrying.one(change % 2 == 0 ? new DeleteTopicsOptions() : new CreateTopicsOptions(), Set.of("t"), _ -> {
+                if (change % 7 == 0 && begun.add(change)) throw new Unreachable("not yet");
+                return applied.add(change);
+            });
+        }
+        retrying.close(Duration.ofMinutes(1), () -> { });
+        assertEquals(KEYS, applied);
+    }
+
+    @Test
+    void aChangeThatHangsHoldsBackOnlyChangesOfItsSubject() throws Exception {
+        runner.one(new AlterConfigsOptions(), Set.of(1), _ -> gate.join());
+        var timedOut = runner.one(new AlterConfigsOptions().timeoutMs(1), Set.of(1), begun::add).get(1);
+        var same = runner.one(new AlterConfigsOptions(), Set.of(1), begun::add).get(1);
+        runner.one(new AlterConfigsOptions(), Set.of(2), begun::add).get(2).get();
+        assertInstanceOf(TimeoutException.class, assertThrows(ExecutionException.class, timedOut::get).getCause());
+        assertEquals(Set.of(2), begun);
+        gate.complete(null);
+        assertEquals(true, same.get());
+    }
+
+    @Test
+    void callsShareTheirThreads() throws Exception {
+        Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        for (int i = 0; i < 2_000; i++) runner.done(new ListTopicsOptions(), () -> threads.add(Thread.currentThread()));
+        runner.close(Duration.ofMinutes(1), () -> { });
+        assertTrue(threads.size() < 1_000, threads.size() + " threads");
     }
 
     @Test
