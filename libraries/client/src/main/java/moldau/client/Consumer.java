@@ -466,6 +466,12 @@ public final class Consumer implements AutoCloseable {
         return polling.poll(timeout, taker);
     }
 
+    /// Ends each poll when its records have about this many bytes after decompression, if that is less than
+    /// `fetch.max.bytes`. A larger record is still returned.
+    public void limitPolls(long bytes) {
+        fetching.limitPolls(bytes);
+    }
+
     /// Returns a message that says why a partition cannot be read now, or an empty string if all can. Any thread may
     /// call this.
     public String waitingFor() {

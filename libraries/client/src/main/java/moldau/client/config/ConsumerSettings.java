@@ -44,7 +44,7 @@ public final class ConsumerSettings {
                     .note("Whether subscribed patterns skip internal topics."));
     public static final Setting<Integer> FETCH_MAX_BYTES =
             TABLE.add(ofInt(ClientKeys.FETCH_MAX_BYTES, ClientDefaults.FETCH_MAX_BYTES).atLeast(0)
-                    .note("Most bytes asked for in one fetch."));
+                    .note("Most bytes of fetched records that the consumer holds, for all brokers together."));
     public static final Setting<Integer> FETCH_MAX_WAIT_MS =
             TABLE.add(ofInt(ClientKeys.FETCH_MAX_WAIT_MS, ClientDefaults.FETCH_MAX_WAIT_MS).atLeast(0).low()
                     .note("How long a fetch may wait for enough bytes."));

@@ -8,6 +8,7 @@ public final class SpareArrays {
     private static final int LARGE_BYTES = 64 << 10;
     /// Three buffers are enough: one is being read, one is queued and one is being filled.
     private static final int KEPT_MAX = 3;
+    private static final int KEPT_BYTES_MAX = 32 << 20;
     /// After this many small responses in a row the consumer has caught up, and the pool is emptied.
     private static final int SMALL_ANSWERS_MAX = 32;
 
@@ -27,6 +28,8 @@ public final class SpareArrays {
             each.remove();
             return array;
         }
+        // The new array takes the place of one that does not fit, so that the pool adds nothing to the peak.
+        spare.pollFirst();
         // The extra room lets the array be reused for a slightly larger response.
         return new byte[bytes + bytes / 8];
     }
@@ -37,5 +40,6 @@ public final class SpareArrays {
         if (array.length < LARGE_BYTES) return;
         if (spare.size() == KEPT_MAX) spare.removeFirst();
         spare.addLast(array);
+        while (spare.stream().mapToLong(each -> each.length).sum() > KEPT_BYTES_MAX) spare.removeFirst();
     }
 }

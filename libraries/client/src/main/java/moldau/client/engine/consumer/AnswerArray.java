@@ -4,16 +4,20 @@ import java.nio.ByteBuffer;
 import moldau.client.net.SpareArrays;
 
 /// The reference-counted array that holds the records of all partitions of one fetch response. It returns to the pool
-/// when all holders have released it. If a holder never does, as with a revoked partition, it is garbage collected. It
-/// is not thread-safe.
+/// when all holders have released it. If a holder never does, it is garbage collected. It is not thread-safe.
 final class AnswerArray {
+    final int broker;
+    /// A later response has a higher number.
+    final long number;
     private final SpareArrays spares;
     private byte[] array;
     /// The count starts at 1 for the code that parses the response, so that the array is not reused before all
     /// partitions have their records.
     private int holders = 1;
 
-    AnswerArray(SpareArrays spares) {
+    AnswerArray(SpareArrays spares, int broker, long number) {
+        this.broker = broker;
+        this.number = number;
         this.spares = spares;
     }
 
@@ -22,6 +26,11 @@ final class AnswerArray {
         if (records == null || !records.hasRemaining()) return;
         assert array == null || array == records.array() : "an answer lies in two arrays";
         array = records.array();
+    }
+
+    /// The heap that the response takes for as long as any of its records is held.
+    int bytes() {
+        return array == null ? 0 : array.length;
     }
 
     void hold() {

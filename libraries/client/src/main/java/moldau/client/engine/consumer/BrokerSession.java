@@ -24,6 +24,8 @@ final class BrokerSession {
         if (hasSameMembers) return session.requestChanges(request, active, partitionBytes);
         wanted = new ArrayList<>(active);
         if (wanted.addAll(quiet)) wanted.sort(Comparator.comparing(each -> each.of));
+        // A broker without a session fills its response in the order of the request.
+        wanted.sort(Comparator.comparingLong(each -> each.lastServed));
         hasTopicIds = wanted.stream().noneMatch(each -> each.topicId().isZero());
         return session.request(request, wanted, partitionBytes);
     }

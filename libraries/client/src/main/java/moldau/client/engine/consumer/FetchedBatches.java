@@ -13,7 +13,6 @@ import moldau.client.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
-import moldau.wire.batch.Codec;
 import moldau.wire.batch.ControlType;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.TooLargeToUnpack;
@@ -27,6 +26,8 @@ import moldau.wire.message.FetchResponse.AbortedTxn;
 public final class FetchedBatches<R> {
     /// Records that have their shape before they are asked for. More would outlive young collections.
     private static final int OPENED_MAX = 256;
+    /// The same limit in bytes, because a small batch can decompress to any size.
+    private static final int OPENED_BYTES_MAX = 128 << 10;
 
     private final TopicPartition partition;
     private final Batches batches;
@@ -108,6 +109,10 @@ public final class FetchedBatches<R> {
         array = answer;
     }
 
+    AnswerArray array() {
+        return array;
+    }
+
     /// Nothing is read after this.
     void release() {
         if (array != null) array.release();
@@ -140,6 +145,11 @@ public final class FetchedBatches<R> {
         return unfinished != null;
     }
 
+    /// Whether a batch has been opened, and not all of its records have been handed out.
+    boolean hasOpenBatch() {
+        return unfinished != null || next < opened.size();
+    }
+
     /// Where to fetch on.
     long endOffset() {
         return endOffset;
@@ -150,7 +160,7 @@ public final class FetchedBatches<R> {
         return position;
     }
 
-    /// @param records to open batches with; reused
+    /// @param records to open batches with; nobody else may use it until the last record of a batch has been opened
     /// @return null at the end
     public R next(Records records) {
         while (next == opened.size()) {
@@ -158,8 +168,6 @@ public final class FetchedBatches<R> {
                 position = shapelessOffset;
                 throw new Shapeless(shapeless);
             }
-            opened.clear();
-            next = 0;
             if (isToShapeAgain) {
                 isToShapeAgain = false;
                 read(batches.batch(), shapelessOffset, records);
@@ -167,7 +175,7 @@ public final class FetchedBatches<R> {
             }
             if (unfinished != null) {
                 if (bounded != null) readOne(batches.batch(), position, unfinished);
-                else readOn(batches.batch(), position, unfinished, true);
+                else readOn(batches.batch(), position, unfinished);
                 continue;
             }
             position = positionAfterOpened;
@@ -178,7 +186,11 @@ public final class FetchedBatches<R> {
         assert offsets[next] >= position : "offset " + offsets[next] + " of " + partition + " would come twice";
         boolean isLast = next == opened.size() - 1 && shapeless == null && unfinished == null;
         position = isLast ? positionAfterOpened : offsets[next] + 1;
-        next++;
+        if (++next == opened.size()) {
+            // The partition may wait long for its next turn.
+            opened.clear();
+            next = 0;
+        }
         return record;
     }
 
@@ -230,26 +242,25 @@ public final class FetchedBatches<R> {
     /// Gives the records of a batch their shape, from an offset on.
     private void read(Batch batch, long from, Records records) {
         assert opened.isEmpty() : "records of the batch before are left";
-        // The reader that all partitions share has the means to unpack, and cannot be kept waiting in a batch.
-        boolean isInPieces = batch.recordCount() > OPENED_MAX && batch.codec() == Codec.NONE;
         least = batch.baseOffset();
         unread = batch.recordCount();
         isTooLarge = false;
         try {
             if (bounded != null) readOne(batch, from, records.over(batch));
-            else readOn(batch, from, (isInPieces ? new Records() : records).over(batch), isInPieces);
+            else readOn(batch, from, records.over(batch));
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());
         }
     }
 
-    private void readOn(Batch batch, long from, Records records, boolean isInPieces) {
+    private void readOn(Batch batch, long from, Records records) {
         unfinished = null;
+        long pieceEnd = bytesOpened + OPENED_BYTES_MAX;
         try {
             while (records.next()) {
                 long offset = checkedOffset(batch, records);
                 if (offset >= from && !open(batch, offset, records)) return;
-                if (--unread > 0 && isInPieces && opened.size() == OPENED_MAX) {
+                if (--unread > 0 && (opened.size() == OPENED_MAX || bytesOpened >= pieceEnd)) {
                     unfinished = records;
                     return;
                 }

@@ -2,6 +2,7 @@ package moldau.client.engine.consumer;
 
 import java.util.ArrayDeque;
 import java.util.Optional;
+import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.Uuid;
@@ -68,6 +69,8 @@ public final class ReadPosition {
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
     private long bytesRead;
+    /// Stands in the middle of a batch between two polls; else null.
+    private Records reader;
     private boolean isUnpacking;
     /// Null unless the partition is quiet, as [ActivePartitions] defines it.
     private Runnable onWake;
@@ -245,8 +248,13 @@ public final class ReadPosition {
         return asked.offset() == fetchOffset() && asked.leaderEpoch() == checkedEpoch;
     }
 
+    /// Whether a poll may return its records.
+    boolean isReadable() {
+        return !paused && isSubscribed;
+    }
+
     boolean wantsMore(long nowMs) {
-        return hasPosition() && !paused && isSubscribed && chunks.size() < CHUNKS_MAX && nowMs >= notBeforeMs;
+        return hasPosition() && isReadable() && chunks.size() < CHUNKS_MAX && nowMs >= notBeforeMs;
     }
 
     long fetchOffset() {
@@ -270,6 +278,10 @@ public final class ReadPosition {
         chunks.getFirst().shapeAgain();
     }
 
+    long bytesRead() {
+        return bytesRead;
+    }
+
     /// The size of the records that were read since this was last asked.
     long takeBytesRead() {
         long bytes = bytesRead;
@@ -284,8 +296,34 @@ public final class ReadPosition {
         if (!isUnpacking) chunks.forEach(FetchedBatches::release);
         chunks.clear();
         standIn = null;
+        if (reader != null) takeReader().close();
     }
 
+    /// Keeps the reader that stands in its batch, until [#takeReader] or [#discard].
+    void keepReader(Records inBatch) {
+        assert reader == null && isInBatch() : partition + " needs no reader";
+        reader = inBatch;
+    }
+
+    /// @return null if it keeps none
+    Records takeReader() {
+        Records kept = reader;
+        reader = null;
+        return kept;
+    }
+
+    void addArraysTo(Set<AnswerArray> arrays) {
+        for (FetchedBatches<?> each : chunks) arrays.add(each.array());
+    }
+
+    boolean holds(AnswerArray array) {
+        return chunks.stream().anyMatch(each -> each.array() == array);
+    }
+
+    /// As [FetchedBatches#hasOpenBatch].
+    boolean hasOpenBatch() {
+        return !chunks.isEmpty() && chunks.peekFirst().hasOpenBatch();
+    }
     boolean hasChunk() {
         return !chunks.isEmpty() || standIn != null;
     }

@@ -3,6 +3,7 @@ package moldau.client.engine.consumer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -75,7 +76,10 @@ public final class RecordFetcher {
     private final ActivePartitions active = new ActivePartitions(readings.values());
     private final Map<Integer, BrokerSession> sessions = new HashMap<>();
     private final Set<Integer> underWay = new HashSet<>();
-    private final Records records = new Records();
+    private final FetchBudget budget;
+    /// Null while a partition keeps it for the rest of a batch.
+    private Records spareReader;
+    private long responses;
     /// Null unless the shape limits memory.
     private final BoundedFetching bounded;
     /// Why partitions cannot be read now. Any thread may look.
@@ -100,6 +104,7 @@ public final class RecordFetcher {
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
         this.starts = new StartLookup(context, this);
         this.ends = new EndLookup(context, this);
+        this.budget = new FetchBudget(settings);
         this.pace = new SearchPace(links);
         this.bounded = handedOut instanceof HandedOut.AsRecords<?>(BoundedShape<?> shape)
                 ? new BoundedFetching(shape, readings.values(), links.random()) : null;
@@ -114,6 +119,7 @@ public final class RecordFetcher {
     /// @return the new ones, without a position
     public List<ReadPosition> assign(Collection<TopicPartition> partitions) {
         var kept = new HashSet<>(partitions);
+        for (ReadPosition each : readings.values()) if (!kept.contains(each.partition)) each.discard();
         active.retain(kept);
         readings.keySet().retainAll(kept);
         troubles.keySet().retainAll(readings.keySet());
@@ -237,35 +243,70 @@ public final class RecordFetcher {
     /// @return how many
     public int take(int countMax, BiConsumer<TopicPartition, Object> taker) {
         int taken = 0;
-        for (ReadPosition each : inTurn()) {
-            if (each.paused || !each.isSubscribed || !each.hasChunk()) continue;
+        long bytes = 0;
+        List<ReadPosition> order = inTurn();
+        // A batch that the last poll has left open is finished first, or each partition would hold a decompressed one.
+        ReadPosition open = order.size() > 1 && order.getLast().hasOpenBatch() ? order.getLast() : null;
+        // That partition then yields, unless the others have too little to fill the poll.
+        long openCountMin = countMax;
+        for (ReadPosition each : order) if (each != open) openCountMin -= each.fetchOffset() - each.position();
+        if (open != null) Collections.rotate(order, 1);
+        for (ReadPosition each : order) {
             long from = each.position();
             int before = taken;
+            long bytesLeft = budget.pollBytesMax() - bytes;
             Throwable obstacle = null;
-            while (taken < countMax && each.hasChunk() && obstacle == null) {
-                Object next = null;
-                try {
-                    next = each.next(bounded == null ? records : bounded.records());
-                } catch (RuntimeException | Error e) {
-                    obstacle = obstacle(each, e, taken == 0);
+            Records reader = readerOf(each);
+            try {
+                while (taken < countMax && each.hasChunk() && obstacle == null && each.bytesRead() < bytesLeft
+                        && (each != open || each.hasOpenBatch() || taken < openCountMin)) {
+                    Object next = null;
+                    try {
+                        next = each.next(reader);
+                    } catch (RuntimeException | Error e) {
+                        obstacle = obstacle(each, e, taken == 0);
+                    }
+                    if (next == null) continue;
+                    taker.accept(each.partition, next);
+                    taken++;
                 }
-                if (next == null) continue;
-                taker.accept(each.partition, next);
-                taken++;
+            } finally {
+                putBack(each, reader);
             }
+            bytes += each.bytesRead();
             if (taken > before) observer.consumed(each.partition, taken - before, each.takeBytesRead());
             else if (each.position() > from && taker instanceof PositionTaker moves) moves.advanced(each.partition);
             tellStanding(each);
             if (obstacle != null && taken == 0) throw PluginCalls.rethrow(obstacle);
-            if (obstacle != null) return taken;
-            if (taken == countMax) {
+            if (obstacle != null) break;
+            if (taken == countMax || bytes >= budget.pollBytesMax()) {
                 lastRead = each.partition;
-                return taken;
+                break;
             }
         }
+        if (taken > 0) budget.polled(bytes);
         return taken;
     }
 
+    private Records readerOf(ReadPosition reading) {
+        if (bounded != null) return bounded.records();
+        if (reading.takeReader() instanceof Records kept) return kept;
+        Records spare = spareReader;
+        spareReader = null;
+        return spare == null ? new Records() : spare;
+    }
+
+    private void putBack(ReadPosition reading, Records reader) {
+        if (bounded != null) return;
+        if (reading.isInBatch()) reading.keepReader(reader);
+        else if (spareReader == null) spareReader = reader;
+        else reader.close();
+    }
+
+    /// As [FetchBudget#pollBytesMax].
+    public void limitPolls(long bytes) {
+        budget.limitPolls(bytes);
+    }
     /// Keeps the reading in front of what could not be read.
     ///
     /// @param isTold whether the program hears of it now
@@ -286,10 +327,13 @@ public final class RecordFetcher {
                 reading.startOffset < 0 ? -1 : reading.position() - reading.startOffset, reading.near);
     }
 
-    /// From the one after that which was read last.
+    /// The partitions that have records to hand out, from the one after that which was read last.
     private List<ReadPosition> inTurn() {
         ReadPosition inBatch = bounded == null ? null : bounded.inBatch();
-        return inBatch != null ? List.of(inBatch) : active.after(lastRead);
+        if (inBatch != null) return List.of(inBatch);
+        List<ReadPosition> order = active.after(lastRead);
+        order.removeIf(each -> !each.isReadable() || !each.hasChunk());
+        return order;
     }
 
     /// What came next of a partition is damaged: nothing of it is passed over.
@@ -358,7 +402,15 @@ public final class RecordFetcher {
         sessions.forEach((broker, session) -> {
             if (!session.quiet.isEmpty() && !underWay.contains(broker)) fetches.putIfAbsent(broker, List.of());
         });
-        if (bounded == null || bounded.drain()) fetches.forEach(this::fetch);
+        if (bounded != null && !bounded.drain()) return;
+        int brokers = fetches.size() + underWay.size();
+        fetches.forEach((broker, ready) -> {
+            if (bounded != null) {
+                fetch(broker, ready, settings.get(ConsumerSettings.FETCH_MAX_BYTES));
+            } else if (budget.makeRoom(broker, brokers, active.list(), nowMs)) {
+                fetch(broker, ready, budget.responseBytes(brokers));
+            }
+        });
     }
 
     /// A backoff spares the broker that has failed, so it ends when the partition has another leader.
@@ -435,17 +487,17 @@ public final class RecordFetcher {
         }
     }
 
-    private void fetch(int broker, List<WantedOffset> ready) {
+    private void fetch(int broker, List<WantedOffset> ready, int responseBytes) {
         BrokerSession session = sessions.computeIfAbsent(broker, _ -> new BrokerSession());
         underWay.add(broker);
         var request = FetchRequest.DEFAULT
                 .withMaxWaitMs(settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS))
                 .withMinBytes(settings.get(ConsumerSettings.FETCH_MIN_BYTES))
-                .withMaxBytes(settings.get(ConsumerSettings.FETCH_MAX_BYTES))
+                .withMaxBytes(responseBytes)
                 .withIsolationLevel(isolation)
                 .withRackId(settings.get(ConsumerSettings.CLIENT_RACK));
         request = session.request(request, bounded == null ? ready : bounded.choose(ready),
-                settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES));
+                budget.partitionBytes(readings.size(), links.nowMs()));
         List<WantedOffset> wanted = session.wanted();
         short versionMax = session.hasTopicIds() ? Short.MAX_VALUE : WITHOUT_IDS_MAX;
         if (bounded != null) {
@@ -509,7 +561,7 @@ public final class RecordFetcher {
         session.answered(answer);
         long bytes = 0;
         long count = 0;
-        var array = new AnswerArray(links.spares());
+        var array = new AnswerArray(links.spares(), broker, ++responses);
         for (var topic : answer.responses()) {
             String name = null;
             long bytesBefore = bytes;
@@ -520,6 +572,7 @@ public final class RecordFetcher {
                 FetchedBatches<?> batches = of == null ? null : arrived(of, row);
                 if (batches == null) continue;
                 batches.liesIn(array);
+                if (batches.size() > 0) of.lastServed = array.number;
                 name = of.topic();
                 bytes += batches.size();
                 count += batches.recordCount();
@@ -608,7 +661,8 @@ public final class RecordFetcher {
     }
 
     public void close() {
-        records.close();
+        readings.values().forEach(ReadPosition::discard);
+        if (spareReader != null) spareReader.close();
         if (bounded != null) bounded.close();
     }
 }

@@ -8,6 +8,8 @@ import moldau.wire.message.FetchRequest;
 /// A partition's fetch offset in a fetch session. Only the consumer's thread uses it.
 final class WantedOffset extends FetchSession.Member {
     final TopicPartition of;
+    /// The number of the last response that had records of the partition.
+    long lastServed;
     private long nextOffset;
     private int nextEpoch;
 

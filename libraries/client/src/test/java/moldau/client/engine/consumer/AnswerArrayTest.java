@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class AnswerArrayTest {
     private final byte[] array = new byte[1 << 17];
     private final SpareArrays spares = new SpareArrays();
-    private final AnswerArray answer = new AnswerArray(spares);
+    private final AnswerArray answer = new AnswerArray(spares, 1, 1);
     private final ReadPosition one = new ReadPosition(new TopicPartition("t", 0));
     private final ReadPosition two = new ReadPosition(new TopicPartition("t", 1));
     private final Records records = new Records();

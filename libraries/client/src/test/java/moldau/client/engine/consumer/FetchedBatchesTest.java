@@ -47,8 +47,9 @@ final class FetchedBatchesTest {
             FetchedBatches<Received> one = chunk(0, null, bytes.duplicate());
             FetchedBatches<Received> other = chunk(3, null, bytes.duplicate());
 
+            var ofOne = new Records();
             for (int i = 0; i < 2 * count - 3; i++) {
-                assertEquals(values[i % count], new String(one.next(records).value(), UTF_8));
+                assertEquals(values[i % count], new String(one.next(ofOne).value(), UTF_8));
                 assertEquals(i + 1, one.position());
                 assertEquals(i + 3, other.next(records).offset());
             }
