@@ -43,7 +43,7 @@ final class ZstdPack implements Pack {
     private boolean step(ByteBuffer input, EndDirective directive, Sink into) {
         int at = into.room(STEP_SIZE);
         ByteBuffer output = ByteBuffer.wrap(into.array(), at, into.array().length - at);
-        boolean done = context.compressByteBufferStream(output, input, directive);
+        boolean done = ZstdStreams.compress(context, output, input, directive);
         into.advance(output.position() - at);
         return done;
     }

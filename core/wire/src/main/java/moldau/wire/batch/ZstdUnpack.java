@@ -54,7 +54,7 @@ final class ZstdUnpack implements Unpack {
             }
             int taken = block.position();
             try {
-                inFrame = !context.decompressByteBufferStream(into, block);
+                inFrame = !ZstdStreams.decompress(context, into, block);
             } catch (ZstdException e) {
                 throw new Malformed("zstd data: " + e.getMessage());
             }
