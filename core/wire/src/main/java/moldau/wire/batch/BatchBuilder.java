@@ -22,13 +22,11 @@ public final class BatchBuilder implements AutoCloseable {
     /// count.
     public static final int RECORD_OVERHEAD_MAX = 5 + 1 + 10 + 5 + 5 + 5 + 5;
     /// Arrays larger than this are not kept for the next batch.
-    private static final int SIZE_KEPT_MAX = 4 * 1024 * 1024;
-    private static final int SIZE_START = 512;
+    static final int SIZE_KEPT_MAX = 4 * 1024 * 1024;
+    static final int SIZE_START = 512;
 
-    private final Pack[] packs = new Pack[Codec.values().length];
+    private final BatchCompressor compressor = new BatchCompressor();
     private Sink plain = new Sink(SIZE_START);
-    private Sink packed;
-
     private int count;
     private long firstOffset;
     private long lastOffset;
@@ -140,7 +138,8 @@ public final class BatchBuilder implements AutoCloseable {
             size += sizeOf(keySize) + keySize + sizeOf(headers.get(i).value());
         }
         varint(size);
-        plain.room(size);
+        // The last varint asks for more room than it takes, which must not double the array of a large record.
+        plain.room(size + Sink.VARLONG_SIZE_MAX);
         plain.int8(0);
         plain.uvarlong(Varint.zigzag(timestampDelta));
         varint(offsetDelta);
@@ -242,7 +241,12 @@ public final class BatchBuilder implements AutoCloseable {
 
     /// Bytes of the arrays that it holds.
     public long capacity() {
-        return (long) plain.array().length + (packed == null ? 0 : packed.array().length);
+        return (long) plain.array().length + compressor.capacity();
+    }
+
+    /// Keeps the array from doubling past the size at which the batch is full. It still grows as far as it must.
+    public void growUpTo(int plainSize) {
+        plain.growUpTo((long) plainSize + Sink.VARLONG_SIZE_MAX);
     }
 
     /// Makes room for a batch of so many bytes at once, where it would else grow in steps.
@@ -271,7 +275,7 @@ public final class BatchBuilder implements AutoCloseable {
     /// As [#build(Head)], for a batch whose range goes on to `lastOffset` without records, as
     /// compaction leaves it.
     public ByteBuffer build(Head head, long lastOffset) {
-        ByteBuffer borrowed = buildInPlace(head, lastOffset);
+        ByteBuffer borrowed = buildInPlace(head, lastOffset, compressor);
         return ByteBuffer.wrap(Arrays.copyOf(borrowed.array(), borrowed.remaining()));
     }
 
@@ -279,45 +283,32 @@ public final class BatchBuilder implements AutoCloseable {
     ///
     /// @return a buffer that is borrowed until the builder is used again
     public ByteBuffer buildInPlace(Head head) {
-        return buildInPlace(head, lastOffset);
+        return buildInPlace(head, lastOffset, compressor);
     }
 
-    private ByteBuffer buildInPlace(Head head, long lastOffset) {
+    /// As [#buildInPlace(Head)], with a compressor that other builders use too. The batch takes the place of what was
+    /// gathered, so it cannot be built again.
+    public ByteBuffer finish(Head head, BatchCompressor shared) {
+        ByteBuffer batch = buildInPlace(head, lastOffset, shared);
+        if (batch.array() == plain.array()) return batch;
+        if (batch.remaining() > plain.array().length) plain = new Sink(batch.remaining());
+        plain.clear();
+        plain.put(batch);
+        return ByteBuffer.wrap(plain.array()).slice(0, plain.size());
+    }
+    private ByteBuffer buildInPlace(Head head, long lastOffset, BatchCompressor with) {
         assert lastOffset >= this.lastOffset : lastOffset;
         assert head.baseOffset() >= 0 : head.baseOffset();
         Codec codec = count == 0 ? Codec.NONE : head.compression().codec();
-        Sink built = codec == Codec.NONE ? plain : pack(codec, head.compression().level());
+        Sink built = codec == Codec.NONE ? plain : with.compress(plain, head.compression());
         ByteBuffer batch = ByteBuffer.wrap(built.array()).slice(0, built.size());
         head.write(batch, codec, new Head.Contents(count, (int) (lastOffset - firstOffset), baseTimestamp,
             maxTimestamp, deleteHorizonMs != Batch.NO_TIMESTAMP));
-        if (packed != null && packed.array().length > SIZE_KEPT_MAX) {
-            packed = null;
-        }
         return batch;
-    }
-
-    private Sink pack(Codec codec, int level) {
-        if (packed == null) {
-            packed = new Sink(SIZE_START);
-        }
-        if (packs[codec.id()] == null) {
-            packs[codec.id()] = codec.pack();
-        }
-        packed.clear();
-        packed.room(Batch.HEADER_SIZE);
-        packed.advance(Batch.HEADER_SIZE);
-        packs[codec.id()].pack(plain.array(), Batch.HEADER_SIZE, plain.size() - Batch.HEADER_SIZE,
-            level, packed);
-        return packed;
     }
 
     @Override
     public void close() {
-        for (int id = 0; id < packs.length; id++) {
-            if (packs[id] != null) {
-                packs[id].close();
-                packs[id] = null;
-            }
-        }
+        compressor.close();
     }
 }

@@ -7,9 +7,11 @@ import java.util.Arrays;
 final class Sink {
     /// As far as a batch can go; arrays a little below 2^31 are refused by the JVM.
     static final int SIZE_MAX = Integer.MAX_VALUE - 64;
+    static final int VARLONG_SIZE_MAX = 10;
 
     private byte[] bytes;
     private int size;
+    private long fullSize;
 
     Sink(int capacity) {
         bytes = new byte[capacity];
@@ -27,6 +29,11 @@ final class Sink {
         size = 0;
     }
 
+    /// The array doubles only up to this size, for as long as that is enough.
+    void growUpTo(long size) {
+        fullSize = size;
+    }
+
     /// Makes room for `count` more bytes.
     ///
     /// @return where they go in [#array]
@@ -38,6 +45,7 @@ final class Sink {
                     "batch of " + needed + " bytes: at most " + SIZE_MAX);
             }
             long larger = Math.max(needed, 2L * bytes.length);
+            if (needed <= fullSize) larger = Math.min(larger, fullSize);
             bytes = Arrays.copyOf(bytes, (int) Math.min(SIZE_MAX, larger));
         }
         return size;
@@ -67,7 +75,7 @@ final class Sink {
 
     /// A number of 64 bits, unsigned, 7 bits a byte.
     void uvarlong(long value) {
-        room(10);
+        room(VARLONG_SIZE_MAX);
         long left = value;
         while ((left & ~0x7fL) != 0) {
             bytes[size++] = (byte) (left | 0x80);

@@ -1,5 +1,6 @@
 package moldau.client.producer;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +36,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private Exception why;
     /// Publishes the result fields above: it is written after them and read before them.
     private volatile int state;
-    private volatile boolean isAwaited;
+    /// Null until a thread waits. On Java 21, a virtual thread that waited on the monitor would keep its carrier.
+    private volatile CountDownLatch done;
 
     /// @param wanted the partition that the record names, which is reported if the send fails
     /// @param callback may be null
@@ -108,12 +110,8 @@ final class Pending implements Future<RecordMetadata>, Receipt {
             LOG.error("The callback of a record for {} failed", partition, e);
         } finally {
             state = outcome;
-            if (isAwaited) wake();
+            if (done != null) done.countDown();
         }
-    }
-
-    private synchronized void wake() {
-        notifyAll();
     }
 
     private RecordMetadata metadata() {
@@ -122,7 +120,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
 
     @Override
     public RecordMetadata get() throws InterruptedException, ExecutionException {
-        if (state == OPEN) await(0);
+        if (state == OPEN) latch().await();
         return result();
     }
 
@@ -130,7 +128,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     public RecordMetadata get(long timeout, TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         long timeoutNanos = unit.toNanos(timeout);
-        if (state == OPEN && timeoutNanos > 0) await(timeoutNanos);
+        if (state == OPEN && timeoutNanos > 0) latch().await(timeoutNanos, TimeUnit.NANOSECONDS);
         if (state == OPEN) {
             throw new TimeoutException("A record for topic " + topic + " has no answer after " + unit.toMillis(timeout)
                     + " ms; it is still being sent");
@@ -138,19 +136,11 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         return result();
     }
 
-    /// @param timeoutNanos 0 for as long as it takes
-    private synchronized void await(long timeoutNanos) throws InterruptedException {
-        isAwaited = true;
-        long deadlineNanos = System.nanoTime() + timeoutNanos;
-        while (state == OPEN) {
-            if (timeoutNanos == 0) {
-                wait();
-                continue;
-            }
-            long leftNanos = deadlineNanos - System.nanoTime();
-            if (leftNanos <= 0) return;
-            TimeUnit.NANOSECONDS.timedWait(this, leftNanos);
-        }
+    private synchronized CountDownLatch latch() {
+        if (done == null) done = new CountDownLatch(1);
+        // The send may have ended before it could see the latch.
+        if (isDone()) done.countDown();
+        return done;
     }
 
     private RecordMetadata result() throws ExecutionException {

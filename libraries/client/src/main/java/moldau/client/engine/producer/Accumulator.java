@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.LongSupplier;
 import moldau.base.Checks;
 import moldau.client.Event;
@@ -17,7 +18,7 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 
 /// What a producer has been given and has not finished with: records gather in the batches of their
-/// partitions' lanes. Its monitor is the one lock of a producer; it is notified when there may be room.
+/// partitions' lanes. Its monitor is the one lock of a producer.
 final class Accumulator {
     private final SendLimits limits;
     private final Partitioning partitioning;
@@ -26,7 +27,7 @@ final class Accumulator {
     /// The lanes that have had a batch since [#busyLanes] was last called.
     private final Map<String, Map<Integer, BatchQueue>> busy = new HashMap<>();
     private final LinkedHashSet<ProducerBatch> alive = new LinkedHashSet<>();
-    private final SpareBuilders builders = new SpareBuilders();
+    private final SpareBuilders builders;
     /// Batches that are over, in the order in which their receipts are to hear of it.
     private List<BatchOutcome> finished = new ArrayList<>();
     /// Batches that were taken from `finished`, until their receipts have heard. An error may interrupt the telling.
@@ -36,6 +37,8 @@ final class Accumulator {
     /// Of the record before, as most producers write to one topic.
     private Leaders.Topic lastTopic;
     private Map<Integer, BatchQueue> lastLanes;
+    /// Null while no thread waits.
+    private CountDownLatch change;
     private long bytesHeld;
     private int flushing;
     private boolean isHurried;
@@ -44,6 +47,7 @@ final class Accumulator {
     Accumulator(SendLimits limits, Partitioning partitioning, LongSupplier nowNanos) {
         this.nowNanos = nowNanos;
         this.limits = limits;
+        this.builders = new SpareBuilders(limits.bufferBytes());
         this.partitioning = partitioning;
     }
 
@@ -114,6 +118,19 @@ final class Accumulator {
         return bytesHeld > 0 && bytesHeld + size > limits.bufferBytes();
     }
 
+    /// Returns a latch that opens at the next [#signal]. Threads wait for it outside the monitor, because on Java 21 a
+    /// virtual thread that waits inside keeps its carrier.
+    CountDownLatch nextChange() {
+        if (change == null) change = new CountDownLatch(1);
+        return change;
+    }
+
+    /// Wakes the waiting threads, because there may be room, or a transaction has ended.
+    void signal() {
+        if (change != null) change.countDown();
+        change = null;
+    }
+
     /// Nobody gains if the batches that are there wait to be filled.
     void hurry() {
         isHurried = true;
@@ -177,6 +194,7 @@ final class Accumulator {
             lane.isListed = true;
             BatchBuilder builder = builders.take();
             lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
+            builder.growUpTo(lane.batchBytes(limits));
             // Behind several that wait it will be filled; else most batches are small.
             if (lane.ready.size() > 1) builder.expect(lane.batchBytes(limits));
             lane.filling.turn = turn;
@@ -218,10 +236,10 @@ final class Accumulator {
         assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
+        // Shared receipts are told the records of a batch that has failed, so it keeps their bytes.
         if (outcome.failure() == null) builders.give(batch.takeBuilder());
-        else if (!batch.isUnderWay) batch.giveUp();
         lastTold = batch.done;
-        notifyAll();
+        signal();
     }
 
     /// Gives everything up, also what is under way.
@@ -250,7 +268,7 @@ final class Accumulator {
     /// @return the outcomes of all batches whose receipts may not have heard yet
     List<BatchOutcome> abandon(RuntimeException why) {
         isClosed = true;
-        notifyAll();
+        signal();
         for (ProducerBatch each : alive) finished.add(BatchOutcome.failed(each, why));
         if (!alive.isEmpty()) lastTold = alive.getLast().done;
         alive.clear();

@@ -249,10 +249,7 @@ final class BatchSender {
                 assert lane.underWay > 0 : lane + " has an answer too many";
                 lane.underWay--;
                 each.batch().isUnderWay = false;
-                if (!gathered.isAlive(each.batch())) {
-                    each.batch().giveUp();
-                    continue;
-                }
+                if (!gathered.isAlive(each.batch())) continue;
                 if (settlement.settle(each)) finish(each);
                 // Also where it is not tried again: the next batch should find the leader.
                 if (Errors.retriable(each.error())) moved.add(lane.topic());
@@ -301,6 +298,11 @@ final class BatchSender {
         if (links.nowNanos() - batch.bornNanos < USUAL_NANOS) return "";
         return batch.lane + " waits for broker " + leader + " at " + leaders.endpoint(leader)
                 + (requests.heldNanos(leader, links.nowNanos()) > 0 ? ", where this client is over its quota" : "");
+    }
+
+    /// Frees what lies outside the heap, once nothing more is sent.
+    void close() {
+        requests.close();
     }
 
     /// Under the lock.

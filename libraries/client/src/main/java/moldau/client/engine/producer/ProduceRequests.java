@@ -11,6 +11,7 @@ import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Uuid;
+import moldau.wire.batch.BatchCompressor;
 import moldau.wire.batch.Head;
 import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
@@ -27,6 +28,7 @@ final class ProduceRequests {
     private final SendLimits limits;
     private final ProducerIdentity identity;
     private final SendObserver observer;
+    private final BatchCompressor compressor = new BatchCompressor();
     /// The end of each broker's throttle time. Any thread may read it.
     private final Map<Integer, Long> heldUntilNanos = new ConcurrentHashMap<>();
 
@@ -59,7 +61,7 @@ final class ProduceRequests {
         long sentNanos = links.nowNanos();
         var topics = new LinkedHashMap<String, List<ProduceRequest.Partition>>();
         for (ProducerBatch batch : leaving.batches) {
-            if (!batch.isBuilt()) batch.build(head(batch));
+            if (!batch.isBuilt()) batch.build(head(batch), compressor);
             topics.computeIfAbsent(batch.lane.topic(), _ -> new ArrayList<>())
                     .add(new ProduceRequest.Partition(batch.lane.partition(), batch.bytes()));
             observer.batchSent(batch.lane.topic(), batch.count(), batch.bytes().remaining(), batch.plainSize(),
@@ -92,6 +94,10 @@ final class ProduceRequests {
                     : BatchOutcome.of(batch, answer, leaders::nameOf));
         }
         return outcomes;
+    }
+
+    void close() {
+        compressor.close();
     }
 
     private Head head(ProducerBatch batch) {

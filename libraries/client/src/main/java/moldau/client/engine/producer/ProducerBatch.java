@@ -10,6 +10,7 @@ import moldau.client.Receipt;
 import moldau.client.net.ClientFailure;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.BatchCompressor;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Sequence;
@@ -139,15 +140,9 @@ final class ProducerBatch {
     }
 
     /// Its bytes stay in the builder.
-    void build(Head head) {
+    void build(Head head, BatchCompressor compressor) {
         assert count() > 0 : "an empty batch for " + lane;
-        built = builder.buildInPlace(head);
-    }
-
-    /// For a batch that has failed. Shared receipts are told of its records, so it keeps their bytes.
-    void giveUp() {
-        assert !isUnderWay : "a batch of " + lane + " may be in the hands of its compressor";
-        builder.close();
+        built = builder.finish(head, compressor);
     }
 
     /// For a batch that is written, or split.
@@ -206,7 +201,7 @@ final class ProducerBatch {
 
     /// Gives each record a receipt of its own.
     private void unshare() {
-        if (built == null) build(Head.DEFAULT);
+        if (built == null) built = builder.buildInPlace(Head.DEFAULT);
         try (var read = new Records()) {
             read.over(new Batch().wrap(built));
             for (int i = 0; read.next(); i++) {

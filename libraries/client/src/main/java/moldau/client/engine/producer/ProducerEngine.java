@@ -2,10 +2,13 @@ package moldau.client.engine.producer;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.Event;
@@ -50,7 +53,7 @@ public final class ProducerEngine {
     /// Null without a `transactional.id`.
     private final TransactionMachine machine;
     private final AtomicBoolean isClosing = new AtomicBoolean();
-    private int waitingForRoom;
+    private final AtomicInteger waitingForRoom = new AtomicInteger();
 
     private ProducerEngine(Face face, Links links, Settings settings, SendLimits limits, SendObserver observer) {
         this.face = face;
@@ -177,10 +180,22 @@ public final class ProducerEngine {
             leftMs -= links.nowMs() - beganMs;
         }
         long timestampMs = event.timestampMs() == Event.NOW ? links.wallMs() : event.timestampMs();
+        Leaders.Topic known = topic;
+        return tryAppend(turn, event, known, timestampMs, (int) size, receipt) == null
+                || awaitRoom(leftMs, () -> tryAppend(turn, event, known, timestampMs, (int) size, receipt));
+    }
+
+    /// @return null if the record was appended; else a latch that opens when there may be room
+    private CountDownLatch tryAppend(
+            long turn, Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt) {
         synchronized (gathered) {
             checkWanted(turn);
-            if (gathered.isFullFor(size) && !awaitRoom(turn, size, leftMs)) return false;
-            var added = add(turn, event, topic, timestampMs, (int) size, receipt);
+            if (gathered.isFullFor(size)) {
+                gathered.hurry();
+                sender.alarm.wake();
+                return gathered.nextChange();
+            }
+            var added = add(turn, event, topic, timestampMs, size, receipt);
             if (added != Accumulator.Added.JOINS) {
                 inUse.use(event.topic());
                 boolean mayWait = added == Accumulator.Added.OPENS && !gathered.isFlushing()
@@ -189,7 +204,7 @@ public final class ProducerEngine {
                 if (!mayWait) sender.alarm.wake();
             }
         }
-        return true;
+        return null;
     }
 
     /// An error in the middle of a record leaves a batch whose bytes and receipts do not match. It must not be sent.
@@ -221,25 +236,21 @@ public final class ProducerEngine {
         if (machine != null) machine.checkWanted(turn);
     }
 
-    private boolean awaitRoom(long turn, long size, long timeoutMs) {
+    private boolean awaitRoom(long timeoutMs, Supplier<CountDownLatch> attempt) {
         // Only the event loop frees buffer memory, and callbacks run on it, so waiting there would deadlock.
         if (isInCallback()) return false;
         long beganNanos = links.nowNanos();
-        waitingForRoom++;
+        waitingForRoom.incrementAndGet();
         try {
-            while (gathered.isFullFor(size)) {
+            for (CountDownLatch change = attempt.get(); change != null; change = attempt.get()) {
                 long leftMs = timeoutMs - (links.nowNanos() - beganNanos) / 1_000_000;
-                if (leftMs <= 0) return false;
-                gathered.hurry();
-                sender.alarm.wake();
-                gathered.wait(leftMs);
-                checkWanted(turn);
+                if (leftMs <= 0 || !change.await(leftMs, TimeUnit.MILLISECONDS)) return false;
             }
             return true;
         } catch (InterruptedException e) {
             throw Unreachable.interrupted();
         } finally {
-            waitingForRoom--;
+            waitingForRoom.decrementAndGet();
             observer.waitedForRoom(links.nowNanos() - beganNanos);
         }
     }
@@ -266,7 +277,7 @@ public final class ProducerEngine {
 
     public Load load() {
         synchronized (gathered) {
-            return new Load(gathered.bytesHeld(), waitingForRoom, sender.requestsUnderWay());
+            return new Load(gathered.bytesHeld(), waitingForRoom.get(), sender.requestsUnderWay());
         }
     }
 
@@ -362,6 +373,7 @@ public final class ProducerEngine {
         try {
             links.close();
         } finally {
+            sender.close();
             // This thread runs the callbacks that the event loop did not run before it stopped.
             List<BatchOutcome> finished;
             synchronized (gathered) {

@@ -5,13 +5,18 @@ import moldau.wire.batch.BatchBuilder;
 
 /// A pool of batch builders, which keep their grown buffers. The [Accumulator]'s monitor guards it.
 final class SpareBuilders {
-    /// The number of pooled builders is limited too, because each may hold a compressor whose memory is not counted.
     private static final int KEPT_MAX = 64;
     private static final long KEPT_BYTES_MAX = 16 << 20;
 
     private final ArrayDeque<BatchBuilder> spare = new ArrayDeque<>();
+    private final long keptBytesMax;
     private long keptBytes;
     private boolean isClosed;
+
+    /// @param bufferBytes `buffer.memory`
+    SpareBuilders(long bufferBytes) {
+        keptBytesMax = Math.min(KEPT_BYTES_MAX, bufferBytes / 2);
+    }
 
     BatchBuilder take() {
         if (spare.isEmpty()) return new BatchBuilder();
@@ -21,16 +26,13 @@ final class SpareBuilders {
     }
 
     void give(BatchBuilder builder) {
-        if (isClosed || spare.size() >= KEPT_MAX || keptBytes + builder.capacity() > KEPT_BYTES_MAX) {
-            builder.close();
-            return;
-        }
+        if (isClosed || spare.size() >= KEPT_MAX || keptBytes + builder.capacity() > keptBytesMax) return;
         keptBytes += builder.capacity();
         spare.addLast(builder);
     }
 
     void close() {
         isClosed = true;
-        while (!spare.isEmpty()) take().close();
+        spare.clear();
     }
 }

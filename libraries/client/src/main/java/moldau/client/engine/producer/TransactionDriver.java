@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -121,13 +122,17 @@ public final class TransactionDriver {
 
     /// @param waitsForNext whether to wait while another thread ends a transaction, and join the one after
     long admit(boolean waitsForNext) {
-        synchronized (gathered) {
+        while (true) {
+            CountDownLatch change;
+            synchronized (gathered) {
+                if (!waitsForNext || ending == 0 || links.loop().isCurrent()) return machine.admit();
+                change = gathered.nextChange();
+            }
             try {
-                while (waitsForNext && ending > 0 && !links.loop().isCurrent()) gathered.wait();
+                change.await();
             } catch (InterruptedException e) {
                 throw Unreachable.interrupted();
             }
-            return machine.admit();
         }
     }
 
@@ -169,7 +174,7 @@ public final class TransactionDriver {
             synchronized (gathered) {
                 if (isHeard) machine.heard(call);
                 if (!call.kind.sendsOffsets()) ending--;
-                gathered.notifyAll();
+                gathered.signal();
             }
         }
     }
