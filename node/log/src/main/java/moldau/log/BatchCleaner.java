@@ -36,9 +36,12 @@ final class BatchCleaner implements AutoCloseable {
         keptFrom = offset;
     }
 
-    /// The offset after the last batch that has lost a tombstone or a marker to its date; 0 if there is none.
-    long purgedEnd() {
-        return purgedEnd;
+    /// The offset after the last batch that has lost a tombstone or a marker to its date since the last call; 0 if
+    /// there is none.
+    long takePurgedEnd() {
+        long taken = purgedEnd;
+        purgedEnd = 0;
+        return taken;
     }
 
     /// @param batch whole in its buffer

@@ -25,9 +25,16 @@ final class CleanedTransactions {
     private final Set<Long> withData = new HashSet<>();
     private final List<AbortedTransaction> kept = new ArrayList<>();
     private final Records records = Records.withinHeap();
+    /// The producers that had a marker in this walk; null if it began at the start of the log.
+    private Set<Long> marked;
 
     CleanedTransactions(List<AbortedTransaction> all) {
         ahead.addAll(all);
+    }
+
+    /// The walk begins within the log, so each producer's first marker may have data that the walk has not seen.
+    void beginsMidway() {
+        marked = new HashSet<>();
     }
 
     /// Whether the records of `batch` may go whatever their keys: data of an aborted transaction,
@@ -68,6 +75,7 @@ final class CleanedTransactions {
         if (marker(batch) == null) return batch.recordCount() == 0;
         AbortedTransaction ended = endedBy(batch);
         boolean hadData = withData.remove(batch.producerId());
+        if (marked != null) hadData |= marked.add(batch.producerId());
         // Readers may be anywhere in what is being replaced: the entry stays as long as there was data.
         if (ended != null && hadData) kept.add(ended);
         return !hadData;

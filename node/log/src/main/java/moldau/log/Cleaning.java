@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -14,7 +15,9 @@ import moldau.wire.batch.Records;
 
 /// One compaction of a log: of the records below a point the last of each key is kept (KIP-58).
 ///
-/// Planned on the loop ([Log#cleaning]), run off it, ended on it ([Log#cleaned]).
+/// Planned on the loop ([Log#cleaning]), and run off it. It finds the keys of the dirty part, and then rewrites one
+/// group of segments after the other. Each is put in place on the loop ([Log#cleaned]) before the next begins, so the
+/// disk needs room for one group, and an interrupted cleaning leaves a [CleaningProgress] for the next.
 ///
 /// ```text
 ///     cleaned before         dirty                 not yet: active segment, open transactions, too young
@@ -30,10 +33,16 @@ import moldau.wire.batch.Records;
 /// Segments that became small are written into one. Of its last batch the header stays even if no record
 /// does, so that each segment ends where the next begins: a recovery takes a gap there for a loss, and the
 /// topic's policy may be another one by then. Output goes to `.cleaned` files, synced before
-/// the plan is ended; [Swaps] tells what a crash makes of them.
+/// they are put in place; [Swaps] tells what a crash makes of them.
 public final class Cleaning {
     private static final int FILES_MAX = 16;
     private static final int BUFFER_BYTES_MIN = 8 << 10;
+    /// A group is put in place in one turn of the event loop. A later cleaning merges small results further.
+    private static final int GROUP_SEGMENTS_MAX = 2 * Segments.RETIRED_PER_TURN;
+    /// A group takes no further segment once it has read this much, so that an interruption loses little work.
+    private static final long GROUP_SOURCE_BYTES_MAX = 1 << 30;
+    /// A disk is short of room if less than this part of it is free.
+    private static final double FREE_SHARE_MIN = 0.2;
 
     /// What one cleaning may use.
     ///
@@ -57,24 +66,21 @@ public final class Cleaning {
         }
     }
 
-    /// Neighbouring segments, from index `first` on, that become one.
-    record Group(int first, int count) {}
+    private enum Phase { BEGINNING, FINDING_KEYS, REWRITING, OVER }
 
-    final Log log;
-    /// From the log's first to the last below `upTo`, and what they were when planned.
-    final List<Segment> sources;
-    private final List<Segment> views;
-    /// Of the log's [Health] when planned: a cut or another name since makes this void.
-    final int revision;
-    final List<Group> groups = new ArrayList<>();
-    final List<Segment> results = new ArrayList<>();
+    /// [LogCompaction#edits] when it was planned.
+    private final int edits;
+    private final LogView sources;
+    /// Those that are rewritten, and not yet in place.
+    private final List<CleanedGroup> groups = new ArrayList<>();
     private final Disk disk;
     private final Path directory;
     private final LogSettings settings;
     private final Limits limits;
     private final long firstDirty;
     private final long nowMs;
-    private final List<AbortedTransaction> aborted;
+    private final long rewriteFrom;
+    private final Supplier<List<AbortedTransaction>> abortsOnDisk;
     private final Map<Long, Long> newestOffsets = new HashMap<>();
     private final Map<Long, Short> markedEpochs = new HashMap<>();
     private final Workbench bench;
@@ -82,52 +88,48 @@ public final class Cleaning {
     private final ByteBuffer out;
     private final Records records = Records.withinHeap();
     private final BatchCleaner cleaner;
-    private final Batch kept = new Batch();
     /// What stands for the batches that were dropped at the end of the result; null for none.
     private ByteBuffer tail;
-    /// Where the segment behind the sources begins.
-    private final long end;
     private long upTo;
 
-    /// Null before the first piece.
+    private Phase phase = Phase.BEGINNING;
+    private List<AbortedTransaction> aborted;
     private KeyOffsets newest;
-    private boolean areKeysKnown;
+    /// Null if the rewriting has to begin, or to begin again.
     private CleanedTransactions transactions;
-    /// Which of the sources is being read, if one is.
+    /// Which of the sources is being read, or is next.
     private int at;
-    private boolean isScanning;
-    /// The offset after the batch that was rewritten last.
-    private long rewrittenEnd;
-    /// What is written, of the sources from `first` on; null between two.
-    private Segment result;
+    /// That source; null between two.
+    private Segment source;
+    /// The offset after the batch that was read last.
+    private long readEnd;
+    /// What is written, of the sources from `first` on; null between two groups.
+    private CleanedSegment result;
     private int first;
+    private long sourceBytes;
+    private int segmentsMax = GROUP_SEGMENTS_MAX;
     private long used;
 
-    Cleaning(Log log, Workbench own, long firstDirty, long upTo, Limits limits, long nowMs) {
-        this.log = log;
-        this.disk = log.durable().lease();
+    Cleaning(Log log, Dirt dirt, Limits limits, long nowMs) {
+        log.compaction.planned();
+        this.edits = log.compaction.edits();
+        this.sources = new LogView(log);
+        this.disk = sources.disk;
         this.directory = log.directory();
-        this.revision = log.health().revision();
         this.settings = log.settings();
         this.limits = limits;
-        this.firstDirty = firstDirty;
-        this.upTo = upTo;
+        this.firstDirty = dirt.from();
+        this.rewriteFrom = dirt.rewriteFrom();
+        this.upTo = dirt.upTo();
         this.nowMs = nowMs;
         int half = Math.max(limits.bufferBytes() / 2, BUFFER_BYTES_MIN);
         this.bench = new Workbench(disk, FILES_MAX);
         this.scan = new BatchScan(half);
         this.out = Buffers.unpooled(half);
         this.cleaner = new BatchCleaner(nowMs, settings.compaction().deleteRetentionMs(), limits.unpackedBytesMax());
-        this.sources = new ArrayList<>();
-        this.views = new ArrayList<>();
-        Segments segments = log.segments;
-        for (int i = 0; i < segments.count() - 1 && segments.get(i).baseOffset < upTo; i++) {
-            sources.add(segments.get(i));
-            views.add(segments.get(i).view(own, -1));
-        }
-        this.end = segments.get(sources.size()).baseOffset;
-        this.aborted = log.abortedTransactions(segments.first().baseOffset, end);
-        for (Producer producer : log.producers().sorted()) {
+        long end = endOf(sources.indexOf(upTo - 1));
+        this.abortsOnDisk = log.abortedTransactionsLater(sources.baseOffset(sources.indexOf(rewriteFrom)), end);
+        for (Producer producer : log.producers().all()) {
             if (producer.hasBatches()) newestOffsets.put(producer.id, producer.lastOffset());
             else markedEpochs.put(producer.id, producer.epoch);
         }
@@ -138,52 +140,91 @@ public final class Cleaning {
         return upTo;
     }
 
-    /// Keeps the tombstones and markers from `offset` on, however old they are. Before the first `run`.
+    /// Whether the first dirty batch has more keys than there is room for.
+    public boolean isCramped() {
+        return upTo <= firstDirty;
+    }
+
+    /// Whether the log is still as it was planned for. If not, a failure says nothing about the log. On the log's loop.
+    public boolean isCurrent() {
+        return edits == sources.log.compaction.edits();
+    }
+
+    /// Whether a group waits for [Log#cleaned].
+    public boolean hasGroup() {
+        return !groups.isEmpty();
+    }
+
+    /// Whether there is nothing more to run. [Log#cleaned] can change that both ways.
+    public boolean isOver() {
+        return phase == Phase.OVER;
+    }
+
+    /// Keeps the tombstones and markers from `offset` on, however old they are. Before any piece.
     public void keepDeletionsFrom(long offset) {
         cleaner.keepDeletionsFrom(offset);
     }
 
-    /// As [BatchCleaner#purgedEnd].
-    long purgedEnd() {
-        return cleaner.purgedEnd();
+    List<CleanedGroup> takeGroups() {
+        List<CleanedGroup> taken = List.copyOf(groups);
+        groups.clear();
+        return taken;
     }
 
-    /// All of it. Blocks, for long. On any thread, once.
+    /// The log has changed, so that no further group could be put in place.
+    void giveUp() {
+        phase = Phase.OVER;
+    }
+
+    /// Retention has taken a segment that was not yet replaced. The keys are kept, and the rewriting begins again at
+    /// the log's new start. Its first group is short, so that it is in place before retention comes by again.
+    void startOverAfterRetention() {
+        phase = Phase.REWRITING;
+        transactions = null;
+        segmentsMax = 1;
+    }
+
+    /// Rewrites all groups, for a caller that has room for them. Blocks, for long. On any thread, once.
     ///
-    /// @throws DiskFault of kind FULL if there is no room, ROTTEN if the log is damaged: nothing has changed then
+    /// @throws DiskFault of kind FULL if there is no room, ROTTEN if the log is damaged: nothing more changes then
     /// @throws moldau.base.fault.Malformed if records cannot be read: such a log is not compacted
     public void run() {
         while (!run(Long.MAX_VALUE));
     }
 
-    /// As above, a piece at a time, so that the disk is left to others in between. On any thread, one piece
-    /// after the other, until it is done, has failed or is [#abandon]ed.
+    /// As above, a piece at a time, so that the disk is left to others in between. A piece ends with its group at the
+    /// latest. On any thread, one piece after the other, until it is over, has failed or is [#abandon]ed.
     ///
     /// @param bytesMax about so many are read and written
-    /// @return whether it is done
+    /// @return as [#isOver]
     public boolean run(long bytesMax) {
         used = 0;
+        int groupsBefore = groups.size();
         try {
-            while (used < bytesMax) {
-                if (newest == null) {
-                    // What an earlier cleaning left would be taken for this one's.
-                    discard();
-                    newest = new KeyOffsets((int) Math.min(limits.keysMax(), dirtyRecords()), limits.loadFactor());
-                    transactions = new CleanedTransactions(aborted);
-                } else if (!areKeysKnown) {
-                    areKeysKnown = !noteNext();
-                    if (areKeysKnown) beginRewriting();
-                } else if (!rewriteNext()) {
-                    disk.syncDirectory(directory);
-                    close();
-                    return true;
-                }
-            }
-            return false;
+            while (used < bytesMax && !isOver() && groups.size() <= groupsBefore) step();
+            // An open file would keep its room on the disk after it was replaced.
+            if (source == null) bench.close();
+            return isOver();
         } catch (RuntimeException failure) {
             close();
             if (!(failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.BROKEN)) discard();
             throw failure;
+        }
+    }
+
+    private void step() {
+        switch (phase) {
+            case BEGINNING -> begin();
+            case FINDING_KEYS -> {
+                if (noteNext()) return;
+                phase = Phase.REWRITING;
+                transactions = null;
+            }
+            case REWRITING -> {
+                if (transactions == null) beginRewriting();
+                else rewriteNext();
+            }
+            case OVER -> { }
         }
     }
 
@@ -192,15 +233,20 @@ public final class Cleaning {
         disk.syncDirectory(directory);
     }
 
+    /// Whether the segments that were replaced have to go now, and not after `file.delete.delay.ms`. Blocks.
+    public boolean isShortOfRoom() {
+        return disk.usableBytes() < Math.max(FREE_SHARE_MIN * disk.totalBytes(), 2.0 * settings.segmentBytes());
+    }
+
     /// Bytes that the last piece read and wrote.
     public long used() {
         return used;
     }
 
-    /// Ends it where it is. Blocks.
+    /// Ends it where it is, or after its last group, and frees what it holds. Blocks.
     public void abandon() {
         close();
-        discard();
+        if (result != null || hasGroup()) discard();
     }
 
     private void close() {
@@ -216,23 +262,46 @@ public final class Cleaning {
         }
     }
 
-    private void scan(Segment view) {
-        scan.over(bench.reading(view.log), 0, view.size(bench), scan.windowBytesMax());
-        isScanning = true;
+    private boolean hasSource(int i) {
+        return sources.baseOffset(i) < upTo;
+    }
+
+    private long endOf(int i) {
+        return sources.baseOffset(i + 1);
+    }
+
+    /// Begins to scan source `i`.
+    ///
+    /// @return null if it has left the log
+    private Segment open(int i) {
+        Segment view = sources.open(i);
+        try {
+            scan.over(bench.reading(view.log), 0, view.size(bench), scan.windowBytesMax());
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.MISSING || !sources.isRetired(i)) throw fault;
+        }
+        return sources.isRetired(i) ? null : view;
+    }
+
+    private void begin() {
+        aborted = abortsOnDisk.get();
+        at = sources.indexOf(firstDirty);
+        newest = new KeyOffsets((int) Math.min(limits.keysMax(), dirtyRecords()), limits.loadFactor());
+        transactions = new CleanedTransactions(aborted);
+        phase = Phase.FINDING_KEYS;
     }
 
     /// Counts only until the table of keys would be full, because each further cleaning would read the rest again.
     private long dirtyRecords() {
         long count = 0;
-        for (Segment view : views) {
-            scan(view);
+        for (int i = at; hasSource(i) && count < limits.keysMax(); i++) {
+            if (open(i) == null) continue;
             while (count < limits.keysMax() && scan.next()) {
                 Batch batch = scan.batch();
                 if (batch.lastOffset() < firstDirty) continue;
                 count += batch.recordCount() >= 0 ? batch.recordCount() : limits.keysMax();
             }
         }
-        isScanning = false;
         return count;
     }
 
@@ -241,19 +310,19 @@ public final class Cleaning {
     ///
     /// @return false if there was none
     private boolean noteNext() {
-        if (!isScanning) {
-            if (at == views.size() || views.get(at).baseOffset >= upTo) return false;
-            scan(views.get(at));
+        if (source == null) {
+            if (!hasSource(at)) return false;
+            source = open(at);
         }
-        if (!scan.next() || scan.batch().baseOffset() >= upTo) {
-            isScanning = false;
+        if (source == null || !nextInOrder() || scan.batch().baseOffset() >= upTo) {
+            source = null;
             at++;
             return true;
         }
         if (scan.batch().lastOffset() < firstDirty && !scan.batch().isControl()) return true;
         Batch batch = scan.whole();
         used += batch.size();
-        if (!batch.isIntact()) throw rotten(views.get(at), scan.position());
+        if (!batch.isIntact()) throw rotten(scan.position());
         boolean discard = transactions.mayDiscard(batch);
         return batch.lastOffset() < firstDirty || discard || batch.isControl() || noteKeys(batch);
     }
@@ -276,57 +345,81 @@ public final class Cleaning {
         }
     }
 
-    private void beginRewriting() {
-        transactions = new CleanedTransactions(aborted);
-        isScanning = false;
-        at = 0;
-    }
-
-    /// Takes what stays of the next batch over.
+    /// Moves to the source's next batch. The search for keys checks as much as the rewriting does, because groups are
+    /// replaced by what it has found before the rewriting gets there.
     ///
-    /// @return false if there was none
-    private boolean rewriteNext() {
-        if (!isScanning) {
-            boolean isOver = at == views.size() || views.get(at).baseOffset >= upTo;
-            if (result != null && (isOver || !fits(at))) finish();
-            if (isOver) return false;
-            if (result == null) begin();
-            scan(views.get(at));
+    /// @return false at the end of the source
+    private boolean nextInOrder() {
+        if (!scan.next()) {
+            if (!scan.isAtEnd()) throw rotten(scan.end());
+            return false;
         }
-        if (scan.next()) rewrite(views.get(at));
-        else endView(views.get(at));
+        Batch batch = scan.batch();
+        // No checksum covers the base offset, which decides which value of a key is the last.
+        if (batch.baseOffset() < Math.max(readEnd, source.baseOffset) || batch.nextOffset() > endOf(at)) {
+            throw rotten(scan.position());
+        }
+        readEnd = batch.nextOffset();
         return true;
     }
 
-    private void begin() {
+    private void beginRewriting() {
+        bench.close();
+        // What an earlier cleaning left would be taken for this one's.
+        discard();
+        groups.clear();
+        source = null;
+        result = null;
+        readEnd = 0;
+        transactions = new CleanedTransactions(aborted);
+        at = sources.indexOf(rewriteFrom);
+        while (hasSource(at) && sources.isRetired(at)) at++;
+        if (at > 0) transactions.beginsMidway();
+        if (!hasSource(at)) phase = Phase.OVER;
+    }
+
+    /// Takes what stays of the next batch over.
+    private void rewriteNext() {
+        if (source == null) source = open(at);
+        if (source == null) {
+            // A segment that leaves before those in front of it was truncated.
+            if (result == null || sources.isRetired(first)) startOverAfterRetention();
+            else giveUp();
+        } else if (result == null) {
+            beginGroup();
+        } else if (scan.end() == 0 && at > first && !fits()) {
+            source = null;
+            finishGroup();
+        } else if (nextInOrder()) {
+            rewrite();
+        } else {
+            endSource();
+        }
+    }
+
+    private void beginGroup() {
         first = at;
-        result = new Segment(directory, SegmentFiles.CLEANED, views.get(at).baseOffset, true, nowMs);
-        result.create(bench);
+        sourceBytes = 0;
+        tail = null;
+        result = new CleanedSegment(new Segment(directory, SegmentFiles.CLEANED, source.baseOffset, true, nowMs), bench,
+            out, settings.indexIntervalBytes());
     }
 
     /// A segment joins the one before as long as the result surely stays within `segment.bytes`.
-    private boolean fits(int i) {
-        return (long) result.size(bench) + views.get(i).size(bench) <= settings.segmentBytes()
-            && endOf(i) - result.baseOffset <= Integer.MAX_VALUE;
+    private boolean fits() {
+        return (long) result.size() + source.size(bench) <= settings.segmentBytes()
+            && endOf(at) - sources.baseOffset(first) <= Integer.MAX_VALUE
+            && at - first < segmentsMax && sourceBytes < GROUP_SOURCE_BYTES_MAX;
     }
 
-    private long endOf(int i) {
-        return i + 1 < views.size() ? views.get(i + 1).baseOffset : end;
-    }
-
-    private void rewrite(Segment view) {
+    private void rewrite() {
         Batch batch = scan.whole();
         used += batch.size();
-        // No checksum covers the base offset, which decides which value of a key is the last.
-        boolean isInOrder = batch.baseOffset() >= Math.max(rewrittenEnd, view.baseOffset)
-            && batch.nextOffset() <= endOf(at);
-        if (!isInOrder) throw rotten(view, scan.position());
-        rewrittenEnd = batch.nextOffset();
         // What is written anew gets a checksum that is right.
-        if (!batch.isIntact()) throw rotten(view, scan.position());
+        if (!batch.isIntact()) throw rotten(scan.position());
         ByteBuffer bytes = batch.lastOffset() < upTo ? cleaned(batch) : untouched(batch);
         tail = bytes == null ? cleaner.emptyRange(batch) : null;
-        if (bytes != null) append(kept.wrap(bytes), bytes);
+        if (bytes != null) append(bytes);
     }
 
     /// @return null if nothing of it stays
@@ -343,15 +436,17 @@ public final class Cleaning {
         return BatchCleaner.whole(batch);
     }
 
-    private void endView(Segment view) {
-        if (!scan.isAtEnd()) throw rotten(view, scan.end());
-        for (AbortedTransaction entry : transactions.takeKept()) result.noteAborted(bench, entry);
-        isScanning = false;
-        at++;
+    private void endSource() {
+        for (AbortedTransaction entry : transactions.takeKept()) result.noteAborted(entry);
+        sourceBytes += source.size(bench);
+        source = null;
+        if (hasSource(++at)) return;
+        finishGroup();
+        phase = Phase.OVER;
     }
 
-    private static DiskFault rotten(Segment view, int position) {
-        return new DiskFault(DiskFault.Kind.ROTTEN, view.log.path + " has no valid batch at " + position, null);
+    private DiskFault rotten(int position) {
+        return new DiskFault(DiskFault.Kind.ROTTEN, source.log.path + " has no valid batch at " + position, null);
     }
 
     private boolean isNewestOfProducer(Batch batch) {
@@ -362,38 +457,16 @@ public final class Cleaning {
         return batch.isControl() && epoch != null && epoch == batch.producerEpoch();
     }
 
-    private void append(Batch batch, ByteBuffer bytes) {
+    private void append(ByteBuffer bytes) {
         used += bytes.remaining();
-        if (bytes.remaining() > out.remaining()) writeOut();
-        result.note(bench, batch, settings.indexIntervalBytes());
-        if (bytes.remaining() <= out.remaining()) out.put(bytes);
-        else bench.writing(result.log).write(result.size(bench) - bytes.remaining(), bytes);
+        result.append(bytes);
     }
 
-    private void writeOut() {
-        if (out.position() == 0) return;
-        out.flip();
-        bench.writing(result.log).write(result.size(bench) - out.remaining(), out);
-        out.clear();
-    }
-
-    private void finish() {
-        if (tail != null) append(kept.wrap(tail), tail);
-        tail = null;
-        writeOut();
-        result.close(bench);
-        result.closeFiles(bench);
-        Path times = result.path(SegmentFiles.TIME_INDEX);
-        if (!disk.exists(times)) throw new DiskFault(DiskFault.Kind.FULL, "no space for " + times, null);
-        for (String suffix : SegmentFiles.ALL) {
-            Path path = result.path(suffix);
-            if (!disk.exists(path)) continue;
-            try (Disk.File file = disk.open(path, Disk.Mode.WRITE)) {
-                file.sync();
-            }
-        }
-        groups.add(new Group(first, at - first));
-        results.add(result);
+    private void finishGroup() {
+        if (tail != null) append(tail);
+        groups.add(new CleanedGroup(sources.original(first), at - first, sources.baseOffset(at), result.finish(),
+            cleaner.takePurgedEnd()));
         result = null;
+        segmentsMax = GROUP_SEGMENTS_MAX;
     }
 }

@@ -18,8 +18,10 @@ public final class ClosedSegment {
     private final Path file;
     private final int revision;
     private final Outline outline;
-    private final ByteBuffer producers;
-    private final List<AbortedTransaction> aborted;
+    private final ProducerReplay replay;
+    private final AbortsView aborted;
+    /// Null until it is asked for.
+    private ByteBuffer producers;
 
     /// A segment's metadata, which is recorded before its upload.
     ///
@@ -35,31 +37,45 @@ public final class ClosedSegment {
         this.disk = log.durable().lease();
         this.file = segment.log.path;
         this.revision = log.health().revision();
-        this.aborted = segment.txnIndex == null ? List.of() : segment.txnIndex.all(bench);
+        int index = log.segments.floor(segment.baseOffset);
+        this.aborted = new AbortsView(log, index, index + 1, 0, Long.MAX_VALUE);
         this.outline = new Outline(segment.baseOffset, end, segment.size(bench), segment.newestMs(bench),
-                log.epochs.byStart().headMap(end, false), !aborted.isEmpty());
-        var asOfEnd = new Producers();
-        Opening.loadProducers(log, bench, asOfEnd, end);
-        this.producers = ProducerSnapshot.encode(asOfEnd);
+                log.epochs.byStart().headMap(end, false), segment.txnIndex != null && !segment.txnIndex.isEmpty());
+        this.replay = new ProducerReplay(new LogView(log));
     }
 
     public Outline outline() {
         return outline;
     }
 
-    /// The producers' snapshot as of its end.
+    /// The producers' snapshot as of its end. Blocks.
     public ByteBuffer producers() {
+        if (producers == null) {
+            var bench = new Workbench(disk, SegmentFiles.ALL.length);
+            try {
+                while (!replay.readPiece(bench, outline.end));
+            } finally {
+                bench.close();
+            }
+            producers = ProducerSnapshot.encode(replay.producers());
+        }
         return producers.duplicate();
     }
 
-    /// The transactions whose abort markers it holds.
+    /// The transactions whose abort markers it holds. Blocks.
     public List<AbortedTransaction> aborted() {
-        return aborted;
+        return aborted.get();
     }
 
     /// Whether `now` is still the log it was taken from, neither cut nor moved since. On the log's loop.
     public boolean isOf(Log now) {
         return now == log && revision == log.health().revision();
+    }
+
+    /// Tells the log of a corrupt snapshot that [#producers] has met, so that it writes another one before the segment
+    /// leaves the disk. On the log's loop, after the upload.
+    public void uploaded() {
+        if (isOf(log)) replay.dropCorruptSnapshots();
     }
 
     /// Passes all batches to `each`. They are verified, because the uploaded copy will soon be the only one. Blocks.

@@ -9,7 +9,23 @@ package moldau.log;
 /// @param from what is below was compacted before
 /// @param upTo how far it may be compacted now
 /// @param ratio share of the bytes below that never were
-record Dirt(long from, long upTo, double ratio) {
+/// @param rewriteFrom the start of the log, or how far an interrupted cleaning has come
+record Dirt(long from, long upTo, double ratio, long rewriteFrom) {
+    /// As [Log#dirtRead].
+    static LogRead read(Log log) {
+        LogSettings.Compaction compaction = log.settings().compaction();
+        boolean needsNewest = compaction.lagMsMin() > 0;
+        boolean needsFirst = compaction.lagMsMax() < Long.MAX_VALUE;
+        if (!log.settings().compactsLocally() || !needsNewest && !needsFirst) return null;
+        for (int i = Math.max(0, log.segments.floor(log.cleanEnd())); i < log.segments.count() - 1; i++) {
+            Segment segment = log.segments.get(i);
+            if (needsNewest && !segment.knowsNewestMs() || needsFirst && !segment.knowsFirstTimestamp()) {
+                return new TimestampSurvey(log, i);
+            }
+        }
+        return null;
+    }
+
     /// @return null if it does not pay or may not be
     static Dirt of(Log log, Workbench bench, long nowMs) {
         if (!log.settings().compactsLocally() || log.losses().firstGap() != null) return null;
@@ -37,7 +53,10 @@ record Dirt(long from, long upTo, double ratio) {
         }
         if (dirtyBytes == 0 || upTo <= from) return null;
         double ratio = (double) dirtyBytes / (cleanBytes + dirtyBytes);
+        if (log.compaction.progress() instanceof CleaningProgress begun) {
+            return new Dirt(from, Math.min(upTo, begun.upTo()), ratio, Math.max(start, begun.doneEnd()));
+        }
         if (ratio <= compaction.dirtyRatioMin() && !overdue) return null;
-        return new Dirt(from, upTo, ratio);
+        return new Dirt(from, upTo, ratio, start);
     }
 }

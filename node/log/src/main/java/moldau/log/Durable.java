@@ -159,7 +159,7 @@ final class Durable {
     Flush lastFlush() {
         long end = log.endOffset();
         KnownProducers producers = log.knownProducers();
-        boolean told = producers.isInSnapshot() || log.snapshots.has(end) || hasNoProducers();
+        boolean told = producers.isUnknown() || log.snapshots.has(end) || hasNoProducers();
         Segment active = log.segments.active();
         Flush flush = flush();
         if (flush == null && told && !active.isChanged()) return null;

@@ -87,9 +87,9 @@ final class Entries {
         stored = count;
     }
 
-    /// Takes the file for empty without looking; the next [#store] makes it so.
-    void assumeEmpty() {
-        stored = 0;
+    /// Takes the file to have so many entries without looking; the next [#store] makes it so.
+    void assumeCount(int count) {
+        stored = count;
     }
 
     /// Drops all entries, whatever the file holds.

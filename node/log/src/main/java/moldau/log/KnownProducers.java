@@ -1,13 +1,16 @@
 package moldau.log;
 
-/// What a log knows of its producers: all; or that there are none; or that a snapshot tells, which
-/// nobody asked for yet, so that a start after a clean stop reads none of them.
+/// What a log knows of its producers. They are unknown only between the steps of a long truncation, and after a failed
+/// read.
 final class KnownProducers {
+    /// The quorum's batches have no producer ids, so its log is never read to find any.
+    private static final String METADATA_TOPIC = "__cluster_metadata";
+
     private final Log log;
 
-    /// Null while there are none, or they are still in the snapshot.
+    /// Null while there are none, or they are unknown.
     private Producers producers;
-    private boolean inSnapshot;
+    private boolean isUnknown;
     private long expiredMs = Long.MIN_VALUE;
     /// How far [#lastStableOffset] has got in a mirrored log. It stays there when a transaction that it has passed gets
     /// another record or its marker.
@@ -17,15 +20,15 @@ final class KnownProducers {
         this.log = log;
     }
 
-    /// A snapshot made at the log's end holds them, to be read when they are asked for.
-    void areInSnapshot() {
+    /// They have to be read from the log again.
+    void areUnknown() {
         producers = null;
-        inSnapshot = true;
+        isUnknown = true;
     }
 
     void are(Producers producers) {
         this.producers = producers;
-        inSnapshot = false;
+        isUnknown = false;
         stableReached = 0;
     }
 
@@ -36,35 +39,41 @@ final class KnownProducers {
 
     /// Whether there may be some.
     boolean isAny() {
-        return producers != null || inSnapshot;
+        return producers != null || isUnknown;
     }
 
-    /// Whether nobody looked into the snapshot yet: no producer with an id wrote since it was made.
-    boolean isInSnapshot() {
-        return inSnapshot;
+    boolean isUnknown() {
+        return isUnknown;
     }
 
-    /// Of all there are. May read the snapshot.
+    /// Of all there are. It blocks if they are unknown.
     Producers all() {
-        if (inSnapshot) readSnapshot();
+        if (isUnknown) reload();
         if (producers == null) producers = new Producers();
         return producers;
     }
 
-    /// After a failed read the producers are still unknown. Taking them for none would expose open transactions.
-    private void readSnapshot() {
-        try {
-            reload();
-        } catch (RuntimeException | Error failure) {
-            areInSnapshot();
-            throw failure;
+    /// Finds out what the log says of them as far as it goes now. Blocks.
+    void reload() {
+        // After a failed read they stay unknown. Taking them for none would expose open transactions.
+        areUnknown();
+        var found = new Producers();
+        if (!log.partition().topic().equals(METADATA_TOPIC)) {
+            Opening.loadProducers(log, log.bench(), found, log.endOffset());
         }
+        found(found);
     }
 
-    /// Finds out what the log says of them as far as it goes now: it was cut.
-    void reload() {
-        are(new Producers());
-        Opening.loadProducers(log, log.bench(), producers, log.endOffset());
+    /// As [Log#producersRead].
+    LogRead read() {
+        return !isUnknown ? null : ProducerReplay.asOf(log, log.endOffset(), found -> {
+            if (isUnknown) found(found);
+        });
+    }
+
+    /// They were read from the log, up to its end.
+    void found(Producers found) {
+        are(found);
         committed(log.highWatermark());
     }
 
@@ -75,6 +84,7 @@ final class KnownProducers {
     ///
     /// In any other log the coordinator sends the marker, and readers wait for it as they do in Apache Kafka.
     long lastStableOffset() {
+        if (isUnknown) return log.earliestOffset();
         Transactions transactions = all().transactions;
         long start = log.earliestOffset();
         long end = log.highWatermark();
@@ -115,12 +125,12 @@ final class KnownProducers {
         if (producers != null) producers.expire(nowMs, expirationMs);
     }
 
-    /// How many are known without looking into the snapshot.
+    /// How many are known.
     int count() {
         return producers == null ? 0 : producers.count();
     }
 
-    /// Whether none is known; some may still be in the snapshot.
+    /// Whether none is known.
     boolean areNone() {
         return count() == 0;
     }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -24,7 +25,7 @@ import moldau.wire.Uuid;
 ///
 /// **Ownership.** Made by [#create] or [#open], which may block, on any thread; then [#use] gives
 /// it to a loop, and from there on every method is called on that loop. [Flush], [Removal],
-/// [TimeSearch] and [Cleaning] are made without blocking; their `run` blocks and is for `Work`.
+/// [TimeSearch], [LogRead] and [Cleaning] are made without blocking; their `run` blocks and is for `Work`.
 ///
 /// **Appending.** `append…` checks a batch, gives it its offsets in place and gathers it; [#write] writes all that was
 /// gathered at the end of the turn. Until then the buffers are borrowed and nothing is acknowledged or readable.
@@ -47,7 +48,10 @@ public final class Log {
 
     private long startOffset;
     private long highWatermark;
+    private int truncations;
     private int committedTruncations;
+    /// What was read for the next truncation; null if nothing was.
+    TruncationPlan truncationPlan;
     final Tip tip;
     private final Reader reader;
 
@@ -232,13 +236,23 @@ public final class Log {
         return producers.all();
     }
 
-    /// How many producers are known. As [#expireProducers] it loads none.
+    /// False after [#shortenTowards], until the truncation or a [#producersRead] has ended. Meanwhile [#producers] and
+    /// appends may block, and no record is stable.
+    public boolean knowsProducers() {
+        return !producers.isUnknown();
+    }
+
+    /// @return null if the log [#knowsProducers]
+    public LogRead producersRead() {
+        return producers.read();
+    }
+
+    /// How many producers are known.
     public int producerCount() {
         return producers.count();
     }
 
-    /// Forgets producers that wrote nothing for `expirationMs`. Unlike through [#producers] nothing
-    /// is loaded for it: what was not looked into since the start waits until it is.
+    /// Forgets producers that wrote nothing for `expirationMs`.
     public void expireProducers(long nowMs, long expirationMs) {
         producers.expire(nowMs, expirationMs);
     }
@@ -337,12 +351,6 @@ public final class Log {
         return TimeSearch.first(this, bench, timestampMs, Math.min(upTo, tip.endOffset()));
     }
 
-    /// All segments as they are, to be read elsewhere.
-    List<Segment> views() {
-        losses.requireComplete(startOffset, endOffset());
-        return TimeSearch.views(segments, bench, tip.written());
-    }
-
     /// The record with the largest timestamp below `upTo`, the first of equals.
     public TimeSearch searchMaxTimestamp(long upTo) {
         return TimeSearch.largest(this, bench, Math.min(upTo, tip.endOffset()));
@@ -387,6 +395,12 @@ public final class Log {
         return reader.abortedTransactions(offset, upTo, read);
     }
 
+    /// As [#abortedTransactions(long, long)], for a long range: the result's `get` blocks, and is for `Work`.
+    public Supplier<List<AbortedTransaction>> abortedTransactionsLater(long offset, long upTo) {
+        losses.requireComplete(offset, endOffset());
+        return new AbortsView(this, Math.max(0, segments.floor(offset)), segments.count(), offset, upTo);
+    }
+
     /// Closes the active segment if it has batches and begins one at the end of the log.
     ///
     /// Not after a cut until it [#isSettled]: the new segment could survive a power failure that
@@ -403,7 +417,7 @@ public final class Log {
     }
 
     /// Applies retention by time, size and start offset. The active segment is closed only if all of it may go, or if
-    /// it is older than `max.compaction.lag.ms`.
+    /// it is older than `max.compaction.lag.ms`. It blocks if the log has many segments.
     ///
     /// @return files to be deleted later, or null
     public Removal removeOld(long nowMs) {
@@ -412,6 +426,11 @@ public final class Log {
 
     /// As above. `deletable` is told the offset before which records have expired, and says before which they may go.
     public Removal removeOld(long nowMs, LongUnaryOperator deletable) {
+        return Retention.applyAll(this, nowMs, deletable);
+    }
+
+    /// As much of [#removeOld] as one turn of an event loop can afford.
+    public Retention.Slice removeSomeOld(long nowMs, LongUnaryOperator deletable) {
         return new Retention(this, deletable).apply(nowMs);
     }
 
@@ -442,15 +461,20 @@ public final class Log {
         return compaction.syncedCleanEnd();
     }
 
-    /// The log's directory was synced after this cleaning had ended.
+    /// The log's directory was synced after the latest [#cleaned].
     public void cleaningSynced(Cleaning cleaning) {
         compaction.synced(cleaning);
+    }
+
+    /// What has to be read so that [#cleaning] and [#dirtRatio] do not block; null if nothing.
+    public LogRead dirtRead() {
+        return Dirt.read(this);
     }
 
     /// What compaction would do now; null if it does not pay or may not be (see [Dirt]).
     public Cleaning cleaning(Cleaning.Limits limits, long nowMs) {
         Dirt dirt = Dirt.of(this, bench, nowMs);
-        return dirt == null ? null : new Cleaning(this, bench, dirt.from(), dirt.upTo(), limits, nowMs);
+        return dirt == null ? null : new Cleaning(this, dirt, limits, nowMs);
     }
 
     /// Share of bytes that [#cleaning] would look at for the first time; 0 if it would do nothing.
@@ -459,7 +483,7 @@ public final class Log {
         return dirt == null ? 0 : dirt.ratio();
     }
 
-    /// Ends a cleaning whose `run` went well.
+    /// Puts the groups that a cleaning has rewritten so far in place of their segments.
     ///
     /// @return files to be deleted later; if the log changed meanwhile those of the cleaning itself
     public Removal cleaned(Cleaning cleaning) {
@@ -486,8 +510,23 @@ public final class Log {
         if (offset > tier.deletedBefore) startAt(offset);
     }
 
-    /// Cuts all from `offset` on. Nothing gathered may be pending. Reads what producers wrote since
-    /// the last snapshot that is left.
+    /// Drops a few segments, if a truncation to `offset` would take more than one turn of an event loop can afford.
+    ///
+    /// @param offset -1 before [#truncateFully]
+    /// @return files to be deleted later; null if the truncation can take the rest
+    public Removal shortenTowards(long offset) {
+        int before = segments.count();
+        List<Path> files = new Truncation(this).towards(offset);
+        return segments.count() == before ? null : new Removal(disk, files, settings.fileDeleteDelayMs());
+    }
+
+    /// What has to be read so that [#truncateTo] does not block; null if nothing.
+    public LogRead truncationRead(long offset) {
+        return new Truncation(this).read(offset);
+    }
+
+    /// Cuts all from `offset` on. Nothing gathered may be pending. Without a [#truncationRead] before, it reads what
+    /// producers wrote since the last snapshot that is left.
     ///
     /// @return files to be deleted later, or null
     public Removal truncateTo(long offset, long nowMs) {
@@ -509,6 +548,11 @@ public final class Log {
         return committedTruncations;
     }
 
+    /// How often it was truncated at all.
+    int truncations() {
+        return truncations;
+    }
+
     /// All from `end` on was cut off, at `position` of the active segment.
     void endsAt(long end, int position) {
         if (end < highWatermark()) committedTruncations++;
@@ -517,7 +561,7 @@ public final class Log {
         cut(Math.min(startOffset, end), end);
         snapshots.truncateTo(disk, end);
         durable.directoryChanged();
-        producers.reload();
+        producers.areUnknown();
     }
 
     /// Everything was dropped.
@@ -529,6 +573,8 @@ public final class Log {
     }
 
     private void cut(long start, long end) {
+        truncations++;
+        truncationPlan = null;
         health.revised();
         startOffset = start;
         tier.cutTo(start);

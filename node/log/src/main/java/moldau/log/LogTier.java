@@ -105,6 +105,13 @@ public final class LogTier {
         return Math.max(0, log.segments.floor(Math.max(copiedEnd, log.startOffset())));
     }
 
+    /// What has to be read so that [#nextToCopy] does not block; null if nothing.
+    public LogRead nextToCopyRead() {
+        int i = firstUncopied();
+        boolean isKnown = i == log.segments.count() - 1 || log.segments.get(i).knowsNewestMs();
+        return isKnown ? null : new TimestampSurvey(log, i);
+    }
+
     /// The oldest segment that is not in the tier, if it is closed, due, and holds no undecided transaction.
     ///
     /// @return null if there is none

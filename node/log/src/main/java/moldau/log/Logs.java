@@ -86,9 +86,7 @@ public final class Logs {
 
     /// As above, for a log about which the caller knows more than the inventory does.
     public Log open(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
-        Log log = new Opening(bench, partition, settings, hints).run();
-        log.compaction.resumeAt(hints.cleanEnd());
-        return log;
+        return new Opening(bench, partition, settings, hints).run();
     }
 
     /// Opens a log whose batches below `flushedEnd` cannot have been torn by a crash.

@@ -43,9 +43,20 @@ final class OffsetInName {
     ///
     /// @return false if the file system has no room even for the name
     boolean write(Disk disk, Path directory, long offset) {
+        return write(disk, directory, offset, files(disk, directory));
+    }
+
+    /// As [#write], for an event loop, which cannot afford to list the directory.
+    ///
+    /// @param before what is stored now, or [#NONE]
+    boolean replace(Disk disk, Path directory, long before, long offset) {
+        Path earlier = directory.child(prefix + before + suffix);
+        return write(disk, directory, offset, before != NONE && disk.exists(earlier) ? List.of(earlier) : List.of());
+    }
+
+    private boolean write(Disk disk, Path directory, long offset, List<Path> earlier) {
         assert offset >= 0 : offset;
         Path wanted = directory.child(prefix + offset + suffix);
-        List<Path> earlier = files(disk, directory);
         try {
             if (earlier.isEmpty()) disk.open(wanted, Disk.Mode.CREATE).close();
             else if (!earlier.contains(wanted)) disk.rename(earlier.getFirst(), wanted);

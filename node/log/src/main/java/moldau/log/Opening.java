@@ -10,7 +10,6 @@ import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
-import moldau.wire.batch.ProducerReset;
 
 /// Opens one log from its files. Blocks; used once, on any thread.
 ///
@@ -119,7 +118,8 @@ final class Opening {
         epochs.truncateEnd(endOffset + 1);
         epochs.truncateStart(settings.tiering().isOn() ? deletedBefore : start);
         log.opened(topicId(), start, endOffset, asFound(clean));
-        openProducers(clean);
+        log.compaction.opened(names, hints.cleanEnd());
+        openProducers();
         snapshots.prune(disk, segments);
         // A corrupt one is deleted here, so that LogTier.lacksPast tells.
         if (settings.tiering().isOn()) producersOf(0);
@@ -144,7 +144,8 @@ final class Opening {
             boolean leftover = name.endsWith(SegmentFiles.DELETED)
                 || name.endsWith(SegmentFiles.CLEANED)
                 || name.endsWith(SmallFile.TEMPORARY);
-            if (leftover && !seals.found(name) && !Purges.FILE.matches(name)) delete(name);
+            boolean isNote = Purges.FILE.matches(name) || CleaningProgress.parse(name) != null;
+            if (leftover && !seals.found(name) && !isNote) delete(name);
         }
     }
 
@@ -556,11 +557,7 @@ final class Opening {
         producersAsOf = start;
     }
 
-    private void openProducers(boolean clean) {
-        if (clean && snapshots.has(endOffset)) {
-            log.knownProducers().areInSnapshot();
-            return;
-        }
+    private void openProducers() {
         if (producersAsOf < 0) {
             producers = new Producers();
             loadProducers(log, bench, producers, endOffset);
@@ -582,6 +579,7 @@ final class Opening {
         // What is behind the end may be noted and not yet written.
         if (from >= upTo) return;
         Segments segments = log.segments;
+        KnownProducers known = log.knownProducers();
         for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
             Segment segment = segments.get(i);
             if (segment.baseOffset >= upTo) return;
@@ -589,10 +587,7 @@ final class Opening {
             int start = from <= segment.baseOffset ? 0 : segment.find(bench, from, size);
             BatchScan scan = segment.scan(bench, start, size);
             while (scan.next() && scan.batch().baseOffset() < upTo) {
-                if (!scan.batch().hasProducerId() && !ProducerReset.is(scan.batch())) continue;
-                if (scan.batch().isControl()) scan.load();
-                producers.take(scan.batch(), log.knownProducers().passedBefore());
-                producers.replayed(scan.batch(), log.knownProducers().expiredMs());
+                ProducerReplay.take(scan, producers, known.passedBefore(), known.expiredMs());
             }
         }
     }

@@ -1,6 +1,9 @@
 package moldau.log;
 
 import java.nio.ByteBuffer;
+import java.util.function.LongFunction;
+import java.util.zip.CRC32C;
+import moldau.base.Disk;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Checksum;
 
@@ -31,6 +34,7 @@ final class ProducerSnapshot {
     private static final short VERSION = 1;
     private static final int AT_CRC = 2;
     private static final int AT_COUNT = 6;
+    private static final int PIECE_BYTES = 1024 * ENTRY_BYTES;
 
     private ProducerSnapshot() {}
 
@@ -63,23 +67,51 @@ final class ProducerSnapshot {
     ///
     /// @throws Malformed for another version, a wrong checksum or size
     static void decode(ByteBuffer bytes, Producers into) {
+        ByteBuffer in = bytes.slice();
+        decode(in.remaining(), at -> in.slice((int) at, in.limit() - (int) at), into);
+    }
+
+    /// As above, for a file of any size, of which only a piece is in memory at a time.
+    static void read(Disk.File file, Producers into) {
+        long size = file.size();
+        ByteBuffer piece = ByteBuffer.allocate((int) Math.min(size, PIECE_BYTES));
+        LongFunction<ByteBuffer> pieces = at -> {
+            int wanted = (int) Math.min(piece.capacity(), size - at);
+            if (file.read(at, piece.clear().limit(wanted)) < wanted) throw new Malformed("producer snapshot cut short");
+            return piece.flip();
+        };
+        if (size <= PIECE_BYTES) decode(pieces.apply(0), into);
+        else decode(size, pieces, into);
+    }
+
+    /// @param pieces gives the bytes from a position on: all that are left, or as many as some whole entries have
+    private static void decode(long size, LongFunction<ByteBuffer> pieces, Producers into) {
         assert into.count() == 0;
-        int size = bytes.remaining();
-        if (size < HEADER_BYTES) throw new Malformed("producer snapshot of " + size + " bytes");
-        int start = bytes.position();
-        short version = bytes.getShort(start);
-        if (version != VERSION) throw new Malformed("producer snapshot version " + version
-            + ": expected 1");
-        long crc = Integer.toUnsignedLong(bytes.getInt(start + AT_CRC));
-        if (crc != Checksum.crc32c(bytes, start + AT_COUNT, size - AT_COUNT)) {
-            throw new Malformed("producer snapshot with a wrong checksum");
+        verify(size, pieces);
+        for (long at = HEADER_BYTES; at < size;) {
+            ByteBuffer piece = pieces.apply(at);
+            at += piece.remaining();
+            while (piece.hasRemaining()) decodeEntry(piece, into);
         }
-        int count = bytes.getInt(start + AT_COUNT);
+    }
+
+    private static void verify(long size, LongFunction<ByteBuffer> pieces) {
+        if (size < HEADER_BYTES) throw new Malformed("producer snapshot of " + size + " bytes");
+        ByteBuffer header = pieces.apply(0);
+        short version = header.getShort(0);
+        if (version != VERSION) throw new Malformed("producer snapshot version " + version + ": expected 1");
+        int expected = header.getInt(AT_CRC);
+        int count = header.getInt(AT_COUNT);
+        var crc = new CRC32C();
+        for (long at = AT_COUNT; at < size;) {
+            ByteBuffer piece = pieces.apply(at);
+            at += piece.remaining();
+            crc.update(piece);
+        }
+        if ((int) crc.getValue() != expected) throw new Malformed("producer snapshot with a wrong checksum");
         if (count < 0 || (long) count * ENTRY_BYTES != size - HEADER_BYTES) {
             throw new Malformed("producer snapshot of " + count + " entries in " + size + " bytes");
         }
-        ByteBuffer in = bytes.duplicate().position(start + HEADER_BYTES);
-        for (int i = 0; i < count; i++) decodeEntry(in, into);
     }
 
     private static void decodeEntry(ByteBuffer in, Producers into) {

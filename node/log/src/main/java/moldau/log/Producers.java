@@ -69,7 +69,7 @@ public final class Producers {
     /// Forgets producers that wrote nothing for `expirationMs` and have no open transaction.
     public void expire(long nowMs, long expirationMs) {
         assert changes == 0 : changes;
-        for (Producer producer : sorted()) {
+        for (Producer producer : all()) {
             boolean idle = nowMs - producer.lastTimestampMs >= expirationMs;
             if (idle && producer.transactionStart < 0) remove(producer.id);
         }
@@ -102,7 +102,7 @@ public final class Producers {
 
     /// Whether a transaction is open that was restored from remote storage, and that no coordinator will ever end.
     public boolean hasForeignTransactions() {
-        return Arrays.stream(sorted()).anyMatch(each -> each.coordinatorEpoch == FOREIGN_COORDINATOR);
+        return Arrays.stream(all()).anyMatch(each -> each.coordinatorEpoch == FOREIGN_COORDINATOR);
     }
 
     /// The ids of the producers whose open transaction has a record at or above `offset`.
@@ -374,13 +374,19 @@ public final class Producers {
 
     @Replayed
     Producer[] sorted() {
-        Producer[] sorted = new Producer[count];
-        int at = 0;
-        for (Producer producer : slots) {
-            if (producer != null) sorted[at++] = producer;
-        }
+        Producer[] sorted = all();
         Arrays.sort(sorted, Comparator.comparingLong(p -> p.id));
         return sorted;
+    }
+
+    /// In no particular order.
+    Producer[] all() {
+        Producer[] all = new Producer[count];
+        int at = 0;
+        for (Producer producer : slots) {
+            if (producer != null) all[at++] = producer;
+        }
+        return all;
     }
 
     void checkInvariants() {

@@ -93,7 +93,7 @@ public final class Purges {
 
     private boolean store(long offset) {
         if (offset != stored) {
-            if (!FILE.write(log.bench().disk, log.directory(), offset)) return false;
+            if (!FILE.replace(log.bench().disk, log.directory(), stored, offset)) return false;
             log.durable().directoryChanged();
         }
         stored = offset;

@@ -6,13 +6,22 @@ import java.util.function.LongUnaryOperator;
 import moldau.base.Path;
 
 /// Takes a log's oldest segments away: those below the start, older or more than the settings
-/// keep, and wholly below the high watermark (I7).
-final class Retention {
+/// keep, and wholly below the high watermark (I7). One of these is one slice, which takes only a few.
+public final class Retention {
     private final Log log;
     private final Workbench bench;
     private final Segments segments;
     private final LogSettings settings;
     private final LongUnaryOperator deletable;
+    private LogRead read;
+    private int retired;
+
+    /// What one slice has done.
+    ///
+    /// @param removal files to be deleted later; null if no segment has left
+    /// @param hasMore whether another slice may find more to do
+    /// @param read what that slice needs first, or null
+    public record Slice(Removal removal, boolean hasMore, LogRead read) {}
 
     Retention(Log log, LongUnaryOperator deletable) {
         this.log = log;
@@ -23,11 +32,31 @@ final class Retention {
     }
 
     /// As [Log#removeOld].
-    Removal apply(long nowMs) {
-        // A write failed, and the directory is about to be given up.
-        if (!log.tip.isIdle()) return null;
+    static Removal applyAll(Log log, long nowMs, LongUnaryOperator deletable) {
+        var files = new ArrayList<Path>();
+        Slice slice;
+        do {
+            slice = new Retention(log, deletable).apply(nowMs);
+            if (slice.removal != null) files.addAll(slice.removal.files());
+            if (slice.read != null) slice.read.runAndFinish();
+        } while (slice.hasMore);
+        return files.isEmpty() ? null : new Removal(log.bench().disk, files, log.settings().fileDeleteDelayMs());
+    }
+
+    /// As [Log#removeSomeOld].
+    Slice apply(long nowMs) {
+        // A write failed, and the directory is about to be given up; or the log is being truncated.
+        if (!log.tip.isIdle() || !log.knowsProducers()) return new Slice(null, false, null);
         if (isActiveOverdue(nowMs)) log.roll(nowMs);
-        return settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
+        Removal removal = settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
+        return new Slice(removal, read != null || retired == Segments.RETIRED_PER_TURN, read);
+    }
+
+    /// Whether the age of segment `i` is at hand. If not, this slice ends before it.
+    private boolean knowsAge(int i) {
+        if (i == segments.count() - 1 || segments.get(i).knowsNewestMs()) return true;
+        read = new TimestampSurvey(log, i);
+        return false;
     }
 
     /// Compaction never touches the active segment, so a log that gets no more records would miss its deadline.
@@ -82,10 +111,10 @@ final class Retention {
     private boolean keepsProducers(long offset) {
         // The removal of deleted records must not wait, since it may be what makes room.
         if (log.snapshots.has(offset) || offset <= log.earliestOffset()) return true;
-        if (log.snapshots.owed() == null) {
-            var producers = new Producers();
-            Opening.loadProducers(log, bench, producers, offset);
-            log.snapshots.owe(offset, producers);
+        if (log.snapshots.owed() == null && read == null) {
+            read = ProducerReplay.asOf(log, offset, producers -> {
+                if (log.snapshots.owed() == null) log.snapshots.owe(offset, producers);
+            });
         }
         return false;
     }
@@ -98,14 +127,20 @@ final class Retention {
     private Removal retireFirst(int count) {
         if (count == 0) return null;
         List<Path> files = new ArrayList<>(4 * count);
+        retireFirst(log, count, files);
+        retired = count;
+        return new Removal(bench.disk, files, settings.fileDeleteDelayMs());
+    }
+
+    static void retireFirst(Log log, int count, List<Path> files) {
+        Segments segments = log.segments;
         for (int i = 0; i < count; i++) {
-            segments.get(i).retire(bench, files);
-            log.snapshots.retire(bench.disk, segments.get(i).baseOffset, files);
+            segments.get(i).retire(log.bench(), files);
+            log.snapshots.retire(log.bench().disk, segments.get(i).baseOffset, files);
         }
         segments.removeFirst(count);
         log.health().removedBefore(segments.first().baseOffset);
         log.durable().directoryChanged();
-        return new Removal(bench.disk, files, settings.fileDeleteDelayMs());
     }
 
     /// @return how many from the first on; all of them if the active one has to be rolled for it
@@ -118,7 +153,7 @@ final class Retention {
         boolean waitsForTier = log.earliestOffset() < log.startOffset() && settings.tiering().hasStore();
         boolean ages = settings.deletes() && settings.retentionMs() >= 0 && !waitsForTier;
         int count = 0;
-        while (count < segments.count()) {
+        while (count < Math.min(segments.count(), Segments.RETIRED_PER_TURN)) {
             Segment segment = segments.get(count);
             long end = segments.endOf(count, log.endOffset());
             boolean isActive = count == segments.count() - 1;
@@ -126,8 +161,9 @@ final class Retention {
             int size = segment.size(bench);
             boolean below = end <= log.startOffset() && !isActive;
             boolean tooMuch = isSized && excess >= size;
-            boolean tooOld = ages && nowMs - segment.newestMs(bench) > settings.retentionMs();
-            if (!below && !tooMuch && !tooOld) break;
+            boolean goes = below || tooMuch
+                    || ages && knowsAge(count) && nowMs - segment.newestMs(bench) > settings.retentionMs();
+            if (!goes) break;
             excess -= size;
             count++;
         }
@@ -140,12 +176,12 @@ final class Retention {
         Tiering tiering = settings.tiering();
         long bytes = log.sizeBytes();
         int count = 0;
-        for (; count < segments.count() - 1; count++) {
+        for (; count < Math.min(segments.count() - 1, Segments.RETIRED_PER_TURN); count++) {
             Segment segment = segments.get(count);
             long end = segments.endOf(count, log.endOffset());
             bytes -= segment.size(bench);
             boolean goes = end <= log.startOffset() || end <= log.tier().copiedEnd() && end <= log.highWatermark()
-                    && tiering.isBeyondLocal(segment.ageMs(bench, nowMs), bytes);
+                    && knowsAge(count) && tiering.isBeyondLocal(segment.ageMs(bench, nowMs), bytes);
             // Until it is flushed, its batches are the only durable record of their leader epochs and producers.
             if (!goes || !log.durable().isFlushed(end)) break;
         }

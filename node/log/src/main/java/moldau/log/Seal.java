@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /// directory in order. Apache Kafka and Moldau up to 0.5.0 change segments without knowing of seals. The suffix makes
 /// them delete all seals when they start, so a seal that exists is never out of date.
 ///
-/// @param end the base offset of the next segment; `base` for the active segment, of which only the checksum is known
+/// @param end the base offset of the next segment; `base` for the active segment, whose size is not noted
 /// @param bytes the size of the `.log` file, or [#LOST]
 /// @param abortsChecksum as [TxnIndex#checksum]
 /// @param maxTimestampMs the largest timestamp in the segment; -1 if it has none, or it was not known

@@ -12,9 +12,9 @@ import moldau.wire.batch.Batch;
 /// What is known of a segment is found out when it is first asked for: a log with many segments
 /// opens without looking into any but the last.
 final class Segment {
+    static final long UNKNOWN_TIME = Long.MIN_VALUE;
     private static final int UNKNOWN = -1;
-    private static final long UNKNOWN_TIME = Long.MIN_VALUE;
-    /// The batches after the last entry of a time index that looks complete are read if they are no more than this.
+    /// The batches after the last entry of a time index are always read if they are no more than this.
     private static final int RECHECKED_BYTES_MAX = 256 << 10;
 
     Path directory;
@@ -28,11 +28,17 @@ final class Segment {
     TxnIndex txnIndex;
     /// Null while it has none.
     Seal seal;
+    /// It is set before the files are renamed, so that a job off the event loop can tell why they are missing.
+    volatile boolean isRetired;
 
     /// Bytes with what is gathered; UNKNOWN until asked.
     private int size;
     private long maxTimestampMs;
     private long maxTimestampOffset;
+    /// Of the batch at that offset; UNKNOWN if the timestamp was not found in the batches.
+    private int maxTimestampPosition = UNKNOWN;
+    /// The time of the file, which counts if it has no timestamps; unknown again after each change.
+    private long modifiedMs = UNKNOWN_TIME;
     /// Largest timestamp of the first batch; -1 for none.
     private long firstTimestampMs = UNKNOWN_TIME;
     private int bytesSinceEntry;
@@ -99,8 +105,10 @@ final class Segment {
     private void noteTime(Batch batch) {
         long timestamp = batch.maxTimestamp();
         if (size == 0) firstTimestampMs = timestamp;
+        modifiedMs = UNKNOWN_TIME;
         if (timestamp > maxTimestampMs) {
             maxTimestampMs = timestamp;
+            maxTimestampPosition = size;
             maxTimestampOffset = batch.lastOffset();
         }
     }
@@ -114,8 +122,44 @@ final class Segment {
 
     /// The largest timestamp in it; -1 if none is known.
     long maxTimestamp(Workbench bench) {
-        if (maxTimestampMs == UNKNOWN_TIME) findMaxTimestamp(bench);
+        if (maxTimestampMs == UNKNOWN_TIME) findMaxTimestamp(bench, false);
         return maxTimestampMs;
+    }
+
+    /// As [#maxTimestamp], or [#UNKNOWN_TIME] if that would have to read.
+    long knownMaxTimestamp() {
+        return maxTimestampMs;
+    }
+
+    boolean knowsMaxTimestamp() {
+        return maxTimestampMs != UNKNOWN_TIME;
+    }
+
+    /// Whether [#newestMs] needs no disk.
+    boolean knowsNewestMs() {
+        return maxTimestampMs >= 0 || knowsMaxTimestamp() && modifiedMs != UNKNOWN_TIME;
+    }
+
+    boolean knowsFirstTimestamp() {
+        return firstTimestampMs != UNKNOWN_TIME;
+    }
+
+    /// How much has to be read to confirm the largest timestamp; 0 if it was not found in the batches.
+    int bytesFromMaxTimestamp() {
+        return maxTimestampPosition == UNKNOWN ? 0 : size - maxTimestampPosition;
+    }
+
+    /// Takes what a view of this closed segment has read, unless it is known already.
+    void learnTimestamps(Segment view) {
+        if (!knowsMaxTimestamp()) takeMaxTimestamp(view);
+        if (!knowsFirstTimestamp()) firstTimestampMs = view.firstTimestampMs;
+        modifiedMs = view.modifiedMs;
+    }
+
+    void takeMaxTimestamp(Segment view) {
+        maxTimestampMs = view.maxTimestampMs;
+        maxTimestampOffset = view.maxTimestampOffset;
+        maxTimestampPosition = view.maxTimestampPosition;
     }
 
     /// Takes the largest timestamp of a closed segment from its seal, or from the compaction that wrote it.
@@ -123,10 +167,12 @@ final class Segment {
         maxTimestampMs = timestampMs;
     }
 
-    /// Retention deletes by this timestamp, so the last entry of the time index is checked against the batches.
+    /// Retention deletes by this timestamp, so the last entry of the time index is checked against the batches. All
+    /// batches after it are read too, because nothing else shows that the index has lost entries at its end.
     ///
+    /// @param hasWholeIndex whether it is known to have lost none
     /// @return the position of the last indexed batch, from which `bench.scan` has walked as far as it could
-    private int findMaxTimestamp(Workbench bench) {
+    private int findMaxTimestamp(Workbench bench, boolean hasWholeIndex) {
         var search = new SegmentSearch(this, bench, size(bench));
         int entries = timeIndex.entries.count(bench);
         long indexedMs = timeIndex.lastTimestamp(bench);
@@ -134,9 +180,11 @@ final class Segment {
         int tail = search.indexedPosition(Long.MAX_VALUE);
         boolean isConfirmed = from != SegmentSearch.NOT_FOUND;
         // Both indexes get their entries together, so a newer batch here shows that the time index has lost its end.
-        boolean isComplete = isConfirmed && (tail == 0 || bench.scan.batch().maxTimestamp() <= indexedMs);
+        boolean isComplete = hasWholeIndex && isConfirmed
+            && (tail == 0 || bench.scan.batch().maxTimestamp() <= indexedMs);
         if (!isConfirmed) from = search.positionBefore(Long.MAX_VALUE);
         maxTimestampOffset = isConfirmed ? timeIndex.lastOffset(bench) : baseOffset;
+        maxTimestampPosition = from;
         maxTimestampMs = isConfirmed ? indexedMs : -1;
         boolean isIntact = isComplete && tail - from > RECHECKED_BYTES_MAX
             || raiseMaxTimestamp(scan(bench, from, tail));
@@ -149,7 +197,8 @@ final class Segment {
     /// When it was written last, for retention: its largest timestamp or else the file's time.
     long newestMs(Workbench bench) {
         long timestamp = maxTimestamp(bench);
-        return timestamp >= 0 ? timestamp : bench.reading(log).modifiedWallMs();
+        if (timestamp < 0 && modifiedMs == UNKNOWN_TIME) modifiedMs = bench.reading(log).modifiedWallMs();
+        return timestamp >= 0 ? timestamp : modifiedMs;
     }
 
     /// The time since its newest record. A timestamp in the future says nothing about that, so the time of the last
@@ -184,12 +233,7 @@ final class Segment {
     /// Cuts everything from `position` on, where the batch that ends at or after `offset` begins.
     void truncate(Workbench bench, int position, long offset) {
         bench.writing(log).truncate(position);
-        changed = true;
-        size = position;
-        index.truncateTo(bench, offset);
-        timeIndex.truncateTo(bench, offset);
-        if (txnIndex != null) txnIndex.truncateTo(bench, offset);
-        recount(bench);
+        forget(bench, position, offset);
     }
 
     /// Takes back what was noted and never written: the file has `position` bytes.
@@ -199,7 +243,17 @@ final class Segment {
         index.truncateTo(bench, offset);
         timeIndex.truncateTo(bench, offset);
         if (txnIndex != null) txnIndex.truncateTo(bench, offset);
-        recount(bench);
+        modifiedMs = UNKNOWN_TIME;
+        boolean keepsMaxTimestamp = maxTimestampPosition != UNKNOWN && maxTimestampPosition < position;
+        if (keepsMaxTimestamp) bytesSinceEntry = size - new SegmentSearch(this, bench, size).indexedPosition(offset);
+        else recount(bench, maxTimestampPosition != UNKNOWN);
+    }
+
+    /// Makes a view look as [#truncate] will leave the segment, and changes no file.
+    void narrow(Workbench bench, int position, long offset) {
+        size = position;
+        index.entries.assumeCount(index.lastAtOrBefore(bench, offset - 1) + 1);
+        timeIndex.entries.assumeCount(timeIndex.countBefore(bench, offset));
     }
 
     /// What can have no entries but the one of its closing, all found again by [#recount], needs no
@@ -208,8 +262,8 @@ final class Segment {
     /// @return false if it is larger
     boolean assumeNoIndexes(Workbench bench, int indexIntervalBytes) {
         if (size(bench) > indexIntervalBytes) return false;
-        index.entries.assumeEmpty();
-        timeIndex.entries.assumeEmpty();
+        index.entries.assumeCount(0);
+        timeIndex.entries.assumeCount(0);
         return true;
     }
 
@@ -217,8 +271,13 @@ final class Segment {
     ///
     /// @return whether all bytes are whole batches
     boolean recount(Workbench bench) {
+        return recount(bench, seal != null && seal.maxTimestampMs() >= 0
+            && seal.maxTimestampMs() == timeIndex.lastTimestamp(bench));
+    }
+
+    private boolean recount(Workbench bench, boolean hasWholeIndex) {
         firstTimestampMs = size(bench) == 0 ? -1 : UNKNOWN_TIME;
-        bytesSinceEntry = size - findMaxTimestamp(bench);
+        bytesSinceEntry = size - findMaxTimestamp(bench, hasWholeIndex);
         return bench.scan.isAtEnd();
     }
 
@@ -228,6 +287,7 @@ final class Segment {
             Batch batch = scan.batch();
             if (batch.maxTimestamp() > maxTimestampMs) {
                 maxTimestampMs = batch.maxTimestamp();
+                maxTimestampPosition = scan.position();
                 maxTimestampOffset = batch.lastOffset();
             }
         }
@@ -259,10 +319,12 @@ final class Segment {
         replaceSeal(bench, new Seal(baseOffset, end, size(bench), abortsChecksum(), Math.max(-1, maxTimestampMs)));
     }
 
-    /// The active segment has a seal only for the sake of its transaction index.
+    /// The active segment has a seal only for the sake of its transaction index, or if the next opening would have to
+    /// read much to confirm its largest timestamp.
     void sealAsActive(Workbench bench) {
-        if (txnIndex == null) unseal(bench);
-        else replaceSeal(bench, new Seal(baseOffset, baseOffset, 0, abortsChecksum(), -1));
+        long timestampMs = bytesFromMaxTimestamp() > RECHECKED_BYTES_MAX ? maxTimestampMs : -1;
+        if (txnIndex == null && timestampMs < 0) unseal(bench);
+        else replaceSeal(bench, new Seal(baseOffset, baseOffset, 0, abortsChecksum(), timestampMs));
     }
 
     void markLost(Workbench bench, long end) {
@@ -318,13 +380,13 @@ final class Segment {
         timeIndex.entries.store(bench, false);
     }
 
-    /// The segment as it is now, to be read off the loop that owns this one.
-    Segment view(Workbench bench, int written) {
-        store(bench);
-        Segment view = new Segment(directory, baseOffset, false, createdMs);
+    /// A segment to be read off the loop that owns the original.
+    ///
+    /// @param written -1 for all of the file
+    static Segment view(Path directory, long baseOffset, int written, long maxTimestampMs) {
+        Segment view = new Segment(directory, baseOffset, false, 0);
         view.size = written;
         view.maxTimestampMs = maxTimestampMs;
-        view.maxTimestampOffset = maxTimestampOffset;
         return view;
     }
 
@@ -336,6 +398,7 @@ final class Segment {
         changed = true;
         size = 0;
         maxTimestampMs = -1;
+        maxTimestampPosition = UNKNOWN;
         maxTimestampOffset = baseOffset;
         firstTimestampMs = -1;
         bytesSinceEntry = 0;
@@ -359,6 +422,8 @@ final class Segment {
 
     /// Renames its files to `.deleted` and adds them to `into`.
     void retire(Workbench bench, List<Path> into) {
+        isRetired = true;
+        if (txnIndex != null) txnIndex.outdateViews();
         unseal(bench);
         closeFiles(bench);
         for (String suffix : SegmentFiles.ALL) {

@@ -4,6 +4,9 @@ import java.util.Arrays;
 
 /// The segments of one log by rising base offset, the active one last. Never empty once open.
 final class Segments {
+    /// So many segments leave a log in one turn of its event loop. Each takes about ten disk operations.
+    static final int RETIRED_PER_TURN = 16;
+
     private Segment[] segments = new Segment[1];
     private int count;
 

@@ -44,6 +44,10 @@ final class Snapshots {
         return offsets.contains(offset);
     }
 
+    long[] newestFirst() {
+        return offsets.descendingSet().stream().mapToLong(Long::longValue).toArray();
+    }
+
     Path path(long offset) {
         return SegmentFiles.path(directory, offset, ProducerSnapshot.SUFFIX);
     }
@@ -85,26 +89,38 @@ final class Snapshots {
 
     /// Fills `into` from the newest good snapshot at most at `offset`; bad ones are deleted.
     ///
-    /// Compaction stops before open transactions, so all those of a snapshot below `cleanEnd` have ended. Their markers
-    /// may be gone, and then nothing would end them again. One that has more records begins anew with those.
-    ///
     /// @return its offset; -1 if there is none
     long load(Disk disk, long offset, long cleanEnd, Producers into, Losses losses) {
         for (Long at = offsets.floor(offset); at != null; at = offsets.floor(offset)) {
-            ByteBuffer bytes = SmallFile.bytes(disk, path(at));
-            try {
-                if (bytes != null) {
-                    ProducerSnapshot.decode(bytes, into);
-                    if (at < cleanEnd) into.endTransactions();
-                    return at;
-                }
-            } catch (Malformed _) {
-                into.clear();
-            }
-            losses.note(path(at) + " was missing or corrupt, so the producers were read from the log");
-            delete(disk, at);
+            if (read(disk, directory, at, cleanEnd, into)) return at;
+            dropCorrupt(disk, at, losses);
         }
         return -1;
+    }
+
+    /// Fills `into` from the snapshot at `offset`. Blocks. On any thread.
+    ///
+    /// Compaction stops before open transactions, so all those of a snapshot below `cleanEnd` have ended. Their markers
+    /// may be gone, and then nothing would end them again. One that has more records begins anew with those.
+    ///
+    /// @return false if it is missing or corrupt; `into` is empty then
+    static boolean read(Disk disk, Path directory, long offset, long cleanEnd, Producers into) {
+        Path path = SegmentFiles.path(directory, offset, ProducerSnapshot.SUFFIX);
+        try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
+            ProducerSnapshot.read(file, into);
+            if (offset < cleanEnd) into.endTransactions();
+            return true;
+        } catch (Malformed _) {
+            into.clear();
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+        }
+        return false;
+    }
+
+    void dropCorrupt(Disk disk, long offset, Losses losses) {
+        losses.note(path(offset) + " was missing or corrupt, so the producers were read from the log");
+        delete(disk, offset);
     }
 
     private void delete(Disk disk, long offset) {

@@ -59,31 +59,8 @@ final class Swaps {
         disk.syncDirectory(directory);
     }
 
-    /// Ends `cleaning` on the loop of its log, group by group. It is void if one of its segments is not
-    /// there any more, the log was cut or renamed meanwhile, or its settings have ceased to ask for it.
-    ///
-    /// @param retired receives the files out of use
-    /// @return whether the log was cleaned
-    static boolean carryOut(Cleaning cleaning, Workbench bench, List<Path> retired) {
-        Segments segments = cleaning.log.segments;
-        int end = cleaning.sources.size();
-        boolean stands = cleaning.revision == cleaning.log.health().revision() && end < segments.count();
-        stands &= cleaning.log.settings().compactsLocally();
-        for (int i = 0; stands && i < end; i++) stands = segments.get(i) == cleaning.sources.get(i);
-        if (!stands || !cleaning.log.purges().compacted(cleaning.purgedEnd())) {
-            for (Segment result : cleaning.results) retire(bench.disk, result, retired);
-            return false;
-        }
-        // From the lowest base up, one after the other: so no `.cleaned` file lies below a `.swap`.
-        for (int g = 0; g < cleaning.results.size(); g++) {
-            replace(cleaning.log, g, cleaning.groups.get(g).count(), cleaning.results.get(g), bench,
-                retired);
-        }
-        return true;
-    }
-
     /// Puts `result` in the place of `count` segments from index `first` on.
-    private static void replace(
+    static void replace(
             Log log, int first, int count, Segment result, Workbench bench, List<Path> retired) {
         assert bench.disk.exists(result.log.path) : result.log.path + " is gone, and is to replace segments";
         for (int i = first; i < first + count; i++) log.segments.get(i).unseal(bench);
@@ -113,7 +90,7 @@ final class Swaps {
     }
 
     /// Under other names: they are deleted later, when the next cleaning may be writing files of theirs.
-    private static void retire(Disk disk, Segment result, List<Path> retired) {
+    static void retire(Disk disk, Segment result, List<Path> retired) {
         for (String suffix : SegmentFiles.ALL) {
             if (!disk.exists(result.path(suffix))) continue;
             Path renamed = SegmentFiles.path(result.directory, result.baseOffset, suffix + SegmentFiles.DELETED);

@@ -59,9 +59,20 @@ final class TimeIndex {
 
     /// Drops entries that speak of `offset` or later.
     void truncateTo(Workbench bench, long offset) {
-        int count = entries.count(bench);
-        while (count > 0 && offset(bench, count - 1) >= offset) count--;
-        entries.truncate(bench, count);
+        entries.truncate(bench, countBefore(bench, offset));
+    }
+
+    /// How many entries speak of offsets below `offset`.
+    int countBefore(Workbench bench, long offset) {
+        int low = 0;
+        int high = entries.count(bench);
+        if (high > 0 && offset(bench, high - 1) < offset) return high;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (offset(bench, middle) < offset) low = middle + 1;
+            else high = middle;
+        }
+        return low;
     }
 
     long timestamp(Workbench bench, int i) {

@@ -1,7 +1,5 @@
 package moldau.log;
 
-import java.util.ArrayList;
-import java.util.List;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
@@ -19,7 +17,7 @@ public final class TimeSearch {
     private final Log log;
     private final int revision;
     private final Disk disk;
-    private final List<Segment> segments;
+    private final LogView view;
     private final long startOffset;
     private final long upTo;
     private final long timestampMs;
@@ -28,7 +26,8 @@ public final class TimeSearch {
         this.log = log;
         this.revision = log.health().revision();
         this.disk = bench.disk;
-        this.segments = log.views();
+        log.losses().requireComplete(log.startOffset(), log.endOffset());
+        this.view = new LogView(log);
         this.startOffset = log.startOffset();
         this.upTo = upTo;
         this.timestampMs = timestampMs;
@@ -48,6 +47,11 @@ public final class TimeSearch {
         return now == log && revision == log.health().revision();
     }
 
+    /// Tells the log the timestamps of the segments that had to be read, for the next search. On the log's loop.
+    public void finish() {
+        view.shareTimestamps();
+    }
+
     /// Blocks. If a segment vanished meanwhile the search goes on as if it held nothing.
     ///
     /// @throws DiskFault if the disk is broken, or of kind ROTTEN if a corrupt batch may hold the record
@@ -62,10 +66,10 @@ public final class TimeSearch {
     }
 
     private Found first(Workbench bench, Records records, long targetMs, long fromOffset) {
-        for (Segment segment : segments) {
+        for (int i = 0; i < view.count(); i++) {
             try {
-                if (segment.maxTimestamp(bench) < targetMs) continue;
-                Found found = first(bench, records, segment, targetMs, fromOffset);
+                if (view.maxTimestamp(bench, i) < targetMs) continue;
+                Found found = first(bench, records, view.open(i), targetMs, fromOffset);
                 if (found != null) return found;
             } catch (DiskFault fault) {
                 if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
@@ -105,12 +109,12 @@ public final class TimeSearch {
     /// Goes from the newest segment to the oldest, because most segments are then ruled out by their index.
     private Found largest(Workbench bench, Records records) {
         Found largest = Found.NONE;
-        for (Segment segment : segments.reversed()) {
+        for (int i = view.count() - 1; i >= 0; i--) {
             try {
-                if (segment.baseOffset >= upTo || segment.maxTimestamp(bench) < Math.max(0, largest.timestampMs())) {
+                if (view.baseOffset(i) >= upTo || view.maxTimestamp(bench, i) < Math.max(0, largest.timestampMs())) {
                     continue;
                 }
-                Found found = largestOf(bench, records, segment);
+                Found found = largestOf(bench, records, view.open(i));
                 if (found.offset() >= 0 && found.timestampMs() >= largest.timestampMs()) largest = found;
             } catch (DiskFault fault) {
                 if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
@@ -153,15 +157,5 @@ public final class TimeSearch {
         } finally {
             records.release();
         }
-    }
-
-    static List<Segment> views(Segments segments, Workbench bench, int written) {
-        List<Segment> views = new ArrayList<>(segments.count());
-        for (int i = 0; i < segments.count(); i++) {
-            boolean isActive = i == segments.count() - 1;
-            Segment segment = segments.get(i);
-            views.add(segment.view(bench, isActive ? written : -1));
-        }
-        return views;
     }
 }

@@ -12,6 +12,24 @@ final class Truncation {
     private final Segments segments;
     private final List<Path> files = new ArrayList<>(0);
 
+    /// Where a segment is cut: before the batch that holds an offset.
+    ///
+    /// @param end the log's end offset afterwards
+    record Point(int position, long end) {
+        static Point of(Segment segment, Workbench bench, long offset) {
+            int bytes = segment.size(bench);
+            try {
+                int position = segment.find(bench, offset, bytes);
+                long end = position == bytes ? offset : Math.min(offset, bench.scan.batch().baseOffset());
+                return new Point(position, end);
+            } catch (DiskFault fault) {
+                if (fault.kind() != DiskFault.Kind.ROTTEN) throw fault;
+                // A log that is damaged where it has to be cut can be trusted no more.
+                throw new DiskFault(DiskFault.Kind.BROKEN, fault.getMessage(), fault);
+            }
+        }
+    }
+
     Truncation(Log log) {
         log.tip.throwIfFailed();
         assert log.tip.isIdle();
@@ -20,43 +38,69 @@ final class Truncation {
         this.segments = log.segments;
     }
 
-    /// Cuts from the batch that holds `offset` on.
+    /// As [Log#truncationRead].
+    LogRead read(long wanted) {
+        long offset = beforeGap(wanted);
+        boolean leavesPart = offset < log.endOffset() && offset >= segments.first().baseOffset;
+        return leavesPart && plan(offset) == null ? new TruncationPlan(log, offset) : null;
+    }
+
+    /// As [Log#shortenTowards].
+    List<Path> towards(long offset) {
+        int kept = segments.count() - Segments.RETIRED_PER_TURN;
+        if (kept <= 0 || segments.get(kept).baseOffset <= offset) return files;
+        long end = segments.get(kept).baseOffset;
+        if (end >= log.startOffset()) {
+            log.epochs.truncateEnd(end);
+            dropAfter(end);
+            cutActive(new Point(0, end));
+        } else {
+            // Deleted records leave from the front, so that the start offset does not fall.
+            Retention.retireFirst(log, Math.min(kept, Segments.RETIRED_PER_TURN), files);
+        }
+        return files;
+    }
+
+    /// Cuts from the batch that holds `wanted` on.
     ///
     /// @return files to be deleted later, often none
-    List<Path> to(long offset, long nowMs) {
-        // The active segment can have no gap, so the cut takes all of a segment that has one.
-        Segment holder = segments.get(Math.max(0, segments.floor(offset)));
-        if (holder.isLost() && offset > holder.baseOffset) return to(holder.baseOffset, nowMs);
+    List<Path> to(long wanted, long nowMs) {
+        long offset = beforeGap(wanted);
         log.epochs.truncateEnd(offset);
         if (offset >= log.endOffset()) return files;
         if (offset < segments.first().baseOffset) return fully(offset, nowMs);
+        TruncationPlan plan = plan(offset);
+        dropAfter(offset);
+        if (plan != null) segments.active().takeMaxTimestamp(plan.rest());
+        cutActive(Point.of(segments.active(), bench, offset));
+        if (plan != null) log.knownProducers().found(plan.producers());
+        else log.knownProducers().reload();
+        return files;
+    }
+
+    /// The active segment can have no gap, so the cut takes all of a segment that has one.
+    private long beforeGap(long offset) {
+        Segment holder = segments.get(Math.max(0, segments.floor(offset)));
+        return holder.isLost() ? Math.min(offset, holder.baseOffset) : offset;
+    }
+
+    /// @return null unless one was read for this offset, and still holds
+    private TruncationPlan plan(long offset) {
+        return log.truncationPlan != null && log.truncationPlan.isFor(offset) ? log.truncationPlan : null;
+    }
+
+    private void dropAfter(long offset) {
         while (segments.active().baseOffset > offset) {
             segments.active().retire(bench, files);
             segments.removeLast();
             log.durable().directoryChanged();
         }
         segments.active().unseal(bench);
-        cutActive(offset);
-        return files;
     }
 
-    private void cutActive(long offset) {
-        Segment active = segments.active();
-        int bytes = active.size(bench);
-        int position = find(active, offset, bytes);
-        long end = position == bytes ? offset : Math.min(offset, bench.scan.batch().baseOffset());
-        active.truncate(bench, position, end);
-        log.endsAt(end, position);
-    }
-
-    /// A log that is damaged where it has to be cut can be trusted no more.
-    private int find(Segment segment, long offset, int limit) {
-        try {
-            return segment.find(bench, offset, limit);
-        } catch (DiskFault fault) {
-            if (fault.kind() != DiskFault.Kind.ROTTEN) throw fault;
-            throw new DiskFault(DiskFault.Kind.BROKEN, fault.getMessage(), fault);
-        }
+    private void cutActive(Point at) {
+        segments.active().truncate(bench, at.position, at.end);
+        log.endsAt(at.end, at.position);
     }
 
     /// Drops everything and begins at `offset`.

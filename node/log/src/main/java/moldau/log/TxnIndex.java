@@ -33,7 +33,12 @@ final class TxnIndex {
     private int stored;
     private final List<AbortedTransaction> waiting = new ArrayList<>(0);
     private final List<Page> pages = new ArrayList<>(1);
-    private boolean isCorrupt;
+    /// A [#view] sets it too, from another thread.
+    private volatile boolean isCorrupt;
+    /// Rises before entries leave the file, so that a view does not take that for corruption.
+    private volatile int removals;
+    /// Null unless this is a view.
+    private TxnIndex original;
 
     /// @param lastOffset of its last entry, so that a reader finds its page without a look into the file
     private record Page(long lastOffset, long checksum) {}
@@ -48,6 +53,23 @@ final class TxnIndex {
             isCorrupt = !decode(read(bench, stored, PAGE_ENTRIES), page) || page.isEmpty();
             page.forEach(this::count);
         }
+    }
+
+    /// The index as it is now, to be read off the event loop.
+    TxnIndex view() {
+        var view = new TxnIndex(null, new Handle(handle.path), false);
+        view.original = this;
+        view.removals = removals;
+        view.isCorrupt = isCorrupt;
+        view.stored = stored;
+        view.pages.addAll(pages);
+        view.waiting.addAll(waiting);
+        return view;
+    }
+
+    /// The file is about to be cut or renamed.
+    void outdateViews() {
+        removals++;
     }
 
     /// Takes note of the next entry of the file.
@@ -155,8 +177,16 @@ final class TxnIndex {
         }
         long checksum = 0;
         for (AbortedTransaction each : page) checksum = mix(checksum, each);
-        isCorrupt |= checksum != pages.get(i).checksum;
+        if (checksum != pages.get(i).checksum) markCorrupt();
         return page;
+    }
+
+    private void markCorrupt() {
+        if (original != null && original.removals != removals) {
+            throw new DiskFault(DiskFault.Kind.MISSING, handle.path + " has changed while it was read", null);
+        }
+        isCorrupt = true;
+        if (original != null) original.isCorrupt = true;
     }
 
     private DiskFault corrupt() {
@@ -167,15 +197,6 @@ final class TxnIndex {
         ByteBuffer bytes = ByteBuffer.allocate(count * ENTRY_BYTES);
         bench.reading(handle).read((long) first * ENTRY_BYTES, bytes);
         return bytes.flip();
-    }
-
-    List<AbortedTransaction> all(Workbench bench) {
-        if (isEmpty() && !isCorrupt) return List.of();
-        List<AbortedTransaction> all = new ArrayList<>(stored + waiting.size());
-        for (int i = 0; i < pages.size(); i++) all.addAll(page(bench, i));
-        if (isCorrupt) throw corrupt();
-        all.addAll(waiting);
-        return all;
     }
 
     static ByteBuffer encode(List<AbortedTransaction> all) {
@@ -227,6 +248,7 @@ final class TxnIndex {
         List<AbortedTransaction> kept = offset == 0 ? List.of() : page(bench, first);
         isCorrupt &= offset > 0;
         if (isCorrupt) return;
+        outdateViews();
         pages.subList(first, pages.size()).clear();
         stored = first * PAGE_ENTRIES;
         for (AbortedTransaction each : kept) if (each.lastOffset() < offset) count(each);

@@ -184,6 +184,63 @@ final class CleaningTest {
         assertEquals(List.of("36:k0=36", "37:k1=37", "38:k2=38", "39:k3=39"), content(log));
     }
 
+    /// Writes 100 records in 20 segments, of which compaction removes every tenth.
+    private Cleaning ofManyGroups() {
+        log.settings(COMPACTED.withCompaction(new LogSettings.Compaction(0.5, 0, Long.MAX_VALUE, DELAY)));
+        for (int i = 0; i < 100; i++) put("k" + (i % 10 == 9 ? i - 1 : i) + "=1");
+        roll();
+        return log.cleaning(LIMITS, NOW);
+    }
+
+    /// @return how many groups that took
+    private static int cleanUpTo(Log log, Cleaning cleaning, long offset) {
+        int groups = 0;
+        for (; !cleaning.isOver() && log.cleanEnd() < offset; groups++) {
+            cleaning.run(Long.MAX_VALUE);
+            log.cleaned(cleaning).run();
+        }
+        return groups;
+    }
+
+    @Test
+    void aCleaningNeedsRoomForOneGroup() {
+        Cleaning cleaning = ofManyGroups();
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes() + 500);
+
+        cleanUpTo(log, cleaning, 100);
+
+        assertEquals(90, content(log).size());
+    }
+
+    @Test
+    void aRestartGoesOnWithTheNextGroupHoweverLittleIsLeft() {
+        cleanUpTo(log, ofManyGroups(), 80);
+        Written.flush(log);
+
+        Log again = Written.reopened(disk, log.settings(), new OpeningHints(false, 100, 0, 100, NOW));
+
+        assertEquals(4, cleanUpTo(again, again.cleaning(LIMITS, NOW), 100));
+        assertEquals(90, content(again).size());
+        assertTrue(disk.list(log.directory()).stream().noneMatch(each -> CleaningProgress.parse(each.name()) != null));
+    }
+
+    @Test
+    void aCleaningOutlastsRetentionAndTheTruncationOfUncommittedRecords() {
+        Cleaning cleaning = ofManyGroups();
+        cleanUpTo(log, cleaning, 20);
+        cleaning.run(Long.MAX_VALUE);
+        log.raiseStart(30);
+        log.removeOld(NOW).run();
+        log.cleaned(cleaning).run();
+        append(log, batch(Head.DEFAULT, "uncommitted=1"));
+        log.truncateTo(100, NOW);
+
+        cleanUpTo(log, cleaning, 100);
+
+        assertEquals(100, log.cleanEnd());
+        assertEquals(63, content(log).size());
+    }
+
     @Test
     void compressedBatchesStayCompressed() {
         append(log, batch(Head.DEFAULT.withCompression(Compression.of(Codec.GZIP)), "a=1", "b=1"));

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import moldau.base.Disk;
+import moldau.base.sim.CrashPoints;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
@@ -79,6 +80,25 @@ final class CompactedTransactionsTest {
     private void clean(int keysMax) {
         Cleaning cleaning = ran(keysMax);
         if (cleaning != null) log.cleaned(cleaning).run();
+    }
+
+    /// Goes group by group, as a broker does. Between two pieces, retention may come by or the cleaning may end.
+    private void cleanWithInterruptions(Random random, String where) {
+        int keysMax = random.nextBoolean() ? KEYS_MAX : 1 + random.nextInt(4);
+        Cleaning cleaning = log.cleaning(new Cleaning.Limits(keysMax, 0.75, 0, 1 << 20), nowMs);
+        while (cleaning != null && !cleaning.isOver()) {
+            cleaning.run(300);
+            if (random.nextInt(40) == 0 && log.segmentCount() > 1) {
+                log.raiseStart(log.segments.get(1).baseOffset);
+                log.removeOld(nowMs).run();
+            }
+            if (!cleaning.hasGroup()) continue;
+            log.cleaned(cleaning).run();
+            check(log, where + ", between two groups");
+            if (random.nextInt(3) > 0) continue;
+            if (random.nextBoolean()) reopen(random.nextBoolean());
+            return;
+        }
     }
 
     /// Cleans until all that can age has gone.
@@ -313,12 +333,46 @@ final class CompactedTransactionsTest {
     }
 
     @Test
+    void aPowerFailureBetweenTwoGroupsRevivesNoDeletedKeyAndNoAbortedRecord() {
+        log.settings(COMPACTED.withSegmentBytes(250));
+        put(PLAIN, "deleted", "1");
+        put(1, "never", "aborted");
+        put(2, "kept", "committed");
+        for (int i = 0; i < 3; i++) put(PLAIN, "k" + i, "1");
+        end(1, false);
+        end(2, true);
+        put(PLAIN, "deleted", null);
+        log.roll(NOW);
+        Written.flush(log);
+        var hints = new OpeningHints(false, log.endOffset(), 0, log.endOffset(), NOW);
+        CrashPoints points = CrashPoints.on(disk);
+        points.promise("written");
+
+        Cleaning cleaning = log.cleaning(new Cleaning.Limits(KEYS_MAX, 0.75, 0, 1 << 20), nowMs);
+        while (!cleaning.isOver()) {
+            cleaning.run(Long.MAX_VALUE);
+            log.cleaned(cleaning).run();
+        }
+
+        points.forEach(new CrashPoints.Options(4, 100), (image, _) -> {
+            var next = new CompactedTransactionsTest();
+            next.committed.putAll(committed);
+            next.log = Written.reopened(image, log.settings(), hints);
+            next.check(next.log, "after the crash");
+            next.log.expireProducers(Long.MAX_VALUE, 1);
+            next.cleanForLong();
+            next.check(next.copied(Written.disk()), "after tombstones and markers have aged");
+        });
+    }
+
+    @Test
     void inRandomHistoriesReadersGetWhatWasCommitted() {
         for (int seed = 0; seed < SEEDS; seed++) new CompactedTransactionsTest().history(seed);
     }
 
     private void history(int seed) {
         var random = new Random(seed);
+        log.settings(COMPACTED.withSegmentBytes(seed % 2 == 0 ? 1000 : 200));
         for (int step = 0; step < 150; step++) {
             String where = "seed " + seed + ", step " + step;
             int producer = random.nextInt(4);
@@ -328,7 +382,8 @@ final class CompactedTransactionsTest {
                 case 0, 1, 2 -> put(PLAIN, key, value);
                 case 3, 4, 5, 6 -> put(producer, key, value);
                 case 7, 8, 9, 10 -> end(producer, random.nextBoolean());
-                case 11, 12 -> clean(random.nextBoolean() ? KEYS_MAX : 1 + random.nextInt(4));
+                case 11 -> cleanWithInterruptions(random, where);
+                case 12 -> clean(random.nextBoolean() ? KEYS_MAX : 1 + random.nextInt(4));
                 case 13 -> nowMs += DELAY;
                 case 14 -> log.roll(NOW);
                 default -> upset(random, where);
@@ -354,7 +409,7 @@ final class CompactedTransactionsTest {
         Written.close(log);
         var hints = new OpeningHints(clean, clean ? log.endOffset() : 0, log.startOffset(), log.highWatermark(),
             log.cleanEnd(), NOW);
-        log = Written.reopened(disk, COMPACTED, hints);
+        log = Written.reopened(disk, log.settings(), hints);
         // A producer of which no batch is left begins anew.
         sequences.clear();
         log.producers().forEach(each -> sequences.put((int) each.producerId(), each.lastSequence() + 1));

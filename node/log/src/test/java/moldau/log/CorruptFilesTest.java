@@ -115,7 +115,8 @@ final class CorruptFilesTest {
         abort(30);
         closeSegment();
         overwrite(SegmentFiles.TXN_INDEX, 0, ByteBuffer.allocate(SECTOR_BYTES));
-        assertCorrupt(() -> log.tier().nextToCopy(NOW));
+        assertCorrupt(() -> log.tier().nextToCopy(NOW).aborted());
+        assertTrue(log.losses().checkFiles(DiskFault.Kind.ROTTEN));
     }
 
     @Test
@@ -147,6 +148,7 @@ final class CorruptFilesTest {
         abort(3);
         restart(LARGE, true);
         disk.spoil(log.snapshots.path(6), 12, new byte[] {1});
+        restart(LARGE, true);
         assertEquals(6, log.lastStableOffset());
         assertEquals(1, log.losses().takeNotes().size());
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,9 @@ final class DecodersTest {
         assertEquals("0000" + "0000000000000007" + "000000000000000a" + "0000000000000014"
             + "000000000000000f",
             hex(bytes, 0, 34));
-        assertEquals(List.of(aborted), new TxnIndex(bench, handle, true).all(bench));
+        var found = new ArrayList<AbortedTransaction>();
+        new TxnIndex(bench, handle, true).collect(bench, 0, Long.MAX_VALUE, Integer.MAX_VALUE, found);
+        assertEquals(List.of(aborted), found);
     }
 
     @Test

@@ -1,8 +1,11 @@
 package moldau.log;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
 import org.junit.jupiter.api.Test;
@@ -17,10 +20,29 @@ final class KnownProducersTest {
         Log log = Written.reopened(disk, Written.SMALL, new OpeningHints(true, 1, 0, 1, Written.NOW));
 
         disk.ills().failsReads(true);
-        assertThrows(DiskFault.class, log::lastStableOffset);
+        assertThrows(DiskFault.class, log.knownProducers()::reload);
         disk.ills().heal();
 
         assertEquals(1, log.highWatermark());
         assertEquals(0, log.lastStableOffset());
+        assertTrue(log.producers().hasOpenTransaction(2, (short) 0));
+    }
+
+    @Test
+    void aSnapshotIsReadWhateverItsSize() {
+        int count = SmallFile.BYTES_MAX / ProducerSnapshot.ENTRY_BYTES / Producer.BATCHES_MAX + 1;
+        var written = new Producers();
+        for (int i = 0; i < count * Producer.BATCHES_MAX; i++) written.known(i / Producer.BATCHES_MAX).add(i, i, 0, 1);
+        SimDisk disk = Written.disk();
+        new Snapshots(Path.ROOT).write(disk, 7, written);
+        written.clear();
+
+        var read = new Producers();
+        assertTrue(Snapshots.read(disk, Path.ROOT, 7, 0, read));
+        assertEquals(count, read.count());
+        assertEquals(count * Producer.BATCHES_MAX - 1, read.find(count - 1).lastSequence());
+
+        disk.flipBit(new Snapshots(Path.ROOT).path(7), SmallFile.BYTES_MAX, 0);
+        assertFalse(Snapshots.read(disk, Path.ROOT, 7, 0, new Producers()));
     }
 }

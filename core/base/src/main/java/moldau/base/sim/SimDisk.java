@@ -31,6 +31,7 @@ public final class SimDisk implements Disk {
     private final Ills ills;
     private final LongSupplier wallMs;
     private final BooleanSupplier mayBlock;
+    private TurnBudget budget = new TurnBudget();
     private Tree tree;
     private List<Step> recording;
     private long usedBytes;
@@ -60,6 +61,16 @@ public final class SimDisk implements Disk {
         return bytes;
     }
 
+    /// From now on its use counts against `turns`.
+    SimDisk charging(TurnBudget turns) {
+        budget = turns;
+        return this;
+    }
+
+    void charge(Path path, long bytes) {
+        budget.charge(path, 1, bytes);
+    }
+
     /// What is wrong with this disk: change it to break it.
     public Ills ills() {
         return ills;
@@ -72,6 +83,7 @@ public final class SimDisk implements Disk {
 
     @Override
     public Disk.File open(Path path, Mode mode) {
+        charge(path, 0);
         ills.check(path);
         Node node = tree.find(path);
         if (node instanceof Folder) throw broken("open " + path + ": it is a directory");
@@ -103,6 +115,7 @@ public final class SimDisk implements Disk {
 
     @Override
     public void rename(Path from, Path to) {
+        charge(from, 0);
         ills.check(from);
         assert from.parent().equals(to.parent()) : "renamed across directories";
         Node node = tree.find(from);
@@ -121,6 +134,7 @@ public final class SimDisk implements Disk {
 
     @Override
     public void delete(Path path) {
+        charge(path, 0);
         ills.check(path);
         Node node = tree.find(path);
         if (node == null) return;
@@ -134,6 +148,7 @@ public final class SimDisk implements Disk {
 
     @Override
     public void createDirectory(Path path) {
+        charge(path, 0);
         ills.check(path);
         Node node = tree.find(path);
         if (node instanceof Folder) return;
@@ -146,11 +161,13 @@ public final class SimDisk implements Disk {
 
     @Override
     public boolean exists(Path path) {
+        charge(path, 0);
         return tree.find(path) != null;
     }
 
     @Override
     public boolean isDirectory(Path path) {
+        charge(path, 0);
         return tree.find(path) instanceof Folder;
     }
 
@@ -161,6 +178,7 @@ public final class SimDisk implements Disk {
         if (tree.find(directory) instanceof Folder folder) {
             for (String name : folder.cache.keySet()) paths.add(directory.child(name));
         }
+        budget.charge(directory, 1 + paths.size(), 0);
         return paths;
     }
 

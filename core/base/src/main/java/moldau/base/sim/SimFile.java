@@ -37,6 +37,7 @@ final class SimFile implements Disk.File {
     public void write(long position, ByteBuffer bytes) {
         assert !closed : "written after close: " + path;
         disk.ills().checkWrite(path, position, bytes.remaining());
+        disk.charge(path, bytes.remaining());
         if (!bytes.hasRemaining()) return;
         long growth = Math.max(0, position + bytes.remaining() - size() - disk.ills().slackBytes(size()));
         int fits = (int) Math.min(bytes.remaining(),
@@ -65,7 +66,9 @@ final class SimFile implements Disk.File {
     @Override
     public int read(long position, ByteBuffer into) {
         disk.ills().checkRead(path, position, into.remaining());
-        return inode().cache.read(position, into);
+        int read = inode().cache.read(position, into);
+        disk.charge(path, read);
+        return read;
     }
 
     @Override
@@ -81,6 +84,7 @@ final class SimFile implements Disk.File {
     }
 
     private void resize(long size) {
+        disk.charge(path, 0);
         disk.apply(new Step.Changed(node, new Inode.Change.Resize((int) size)));
     }
 

@@ -31,6 +31,7 @@ public final class Universe {
     private final Fabric fabric;
     private final Map<String, SimHost> hosts = new TreeMap<>();
     private final PriorityQueue<Happening> heap = new PriorityQueue<>();
+    private final TurnBudget turnBudget = new TurnBudget();
     private Witness witness = Witness.NONE;
     /// Null while work takes no time.
     private Costs costs;
@@ -118,7 +119,17 @@ public final class Universe {
 
     /// Given to all worlds made from now on.
     public void witness(Witness witness) {
-        this.witness = witness;
+        this.witness = new Witness() {
+            @Override
+            public void saw(String what, Object subject, long a, long b) {
+                turnBudget.exempt(() -> witness.saw(what, subject, a, b));
+            }
+        };
+    }
+
+    /// It limits nothing until it is enforced.
+    public TurnBudget turnBudget() {
+        return turnBudget;
     }
 
     /// From now on work takes time.
@@ -252,7 +263,9 @@ public final class Universe {
                 task.run();
             } else {
                 current = next.loop;
+                turnBudget.beginTurn();
                 next.loop.turn(task);
+                turnBudget.endTurn();
             }
         } catch (RuntimeException | Error e) {
             throw new AssertionError("seed " + seed + " at " + nowNanos / 1000 + " us"

@@ -37,6 +37,8 @@ public interface FutureReplica {
     /// Called after the whole log was truncated.
     void truncatedFully();
 
-    /// Retention was applied to the log.
-    void removeOld(long nowMs);
+    /// Applies a slice of retention, after the log has had one.
+    ///
+    /// @return whether segments have left
+    boolean removeSomeOld(long nowMs);
 }

@@ -9,6 +9,7 @@ import moldau.log.Appended;
 import moldau.log.Log;
 import moldau.log.Origin;
 import moldau.log.Removal;
+import moldau.log.Retention;
 import moldau.log.TopicPartition;
 import moldau.replication.isr.Durability;
 import moldau.replication.isr.Following;
@@ -557,15 +558,14 @@ public final class Partition implements LedPartition {
         return log.read(offset, bytesMax, wholeFirst, upTo);
     }
 
-    /// Applies retention. The new start is confirmed like any other, because a crash can bring segments back.
+    /// Applies a slice of retention. The new start is confirmed like any other, because a crash can bring segments back.
     ///
     /// @param again see [RetentionHolds#deletableBefore]
-    /// @return files to be deleted later, or null
-    public Removal removeOld(Task again) {
+    public Retention.Slice removeSomeOld(Task again) {
         long before = log.earliestOffset();
-        Removal removal = log.removeOld(shard.wallMs(), end -> shard.holds().deletableBefore(this, end, again));
+        var slice = log.removeSomeOld(shard.wallMs(), end -> shard.holds().deletableBefore(this, end, again));
         confirmStartAbove(before);
-        return removal;
+        return slice;
     }
 
     /// Raises the log's start, and wakes the followers' fetches so that they hear of it.

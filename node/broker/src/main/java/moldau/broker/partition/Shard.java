@@ -31,6 +31,7 @@ public final class Shard {
     private final Traffic traffic = new Traffic();
     private final Waits waits = new Waits();
     private final ColdReads coldReads = new ColdReads(this);
+    private final LogReads logReads = new LogReads(this);
     private final FlushScheduler flushes = new FlushScheduler(this);
     private final BiConsumer<LogDir, RuntimeException> brokenDirectories;
     private final TreeMap<String, Partition[]> byName = new TreeMap<>();
@@ -172,6 +173,10 @@ public final class Shard {
 
     FlushScheduler flushes() {
         return flushes;
+    }
+
+    public LogReads logReads() {
+        return logReads;
     }
 
     public ColdReads coldReads() {
@@ -427,13 +432,12 @@ public final class Shard {
         if (!wasGone) drops.drop(partition, bug);
     }
 
-    /// Makes sure that the producers of a partition are in memory: their first use after a restart reads a snapshot.
+    /// Makes sure that the producers of a partition are in memory, which they are not after half of a truncation.
     ///
     /// @return false if that failed, which has then been reported
     public boolean loadProducers(Partition partition) {
         try {
-            // This reads the snapshot too, but creates no state for a log without producers.
-            partition.log().lastStableOffset();
+            if (!partition.log().knowsProducers()) partition.log().producers();
             return true;
         } catch (RuntimeException | Error failure) {
             broken(partition, failure);

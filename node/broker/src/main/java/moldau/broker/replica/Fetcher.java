@@ -12,6 +12,7 @@ import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.News;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Throttle;
+import moldau.broker.storage.AssignedPartitions;
 import moldau.replication.isr.Cut;
 import moldau.state.cluster.PartitionImage;
 import org.slf4j.Logger;
@@ -247,24 +248,48 @@ final class Fetcher {
     }
 
     /// Cuts a log, then syncs it: only when the cut is durable may it go on.
-    void cut(Followed of, Cut cut) {
+    ///
+    /// @param then runs after the cut, unless the leader changes first
+    void cut(Followed of, Cut cut, Task then) {
         Partition partition = of.partition;
         long start = of.startOffset();
         long end = of.endOffset();
+        Task after = () -> {
+            reportLoss(partition, Math.max(start, cut instanceof Cut.To(long offset) ? offset : of.endOffset()), end);
+            then.run();
+        };
         switch (cut) {
-            case Cut.None _ -> {
-                return;
-            }
-            // Nothing on this disk tells which transactions are open there. From the log's start on, the leader's
-            // batches tell, or it sends this replica to the tier, which does.
-            case Cut.To(long offset) when partition.isRemote(offset) ->
-                all.assigned().later(partition.truncateFully(of.startOffset()));
-            case Cut.To(long offset) -> all.assigned().later(partition.truncateTo(offset));
-            case Cut.Anew(long offset) ->
-                all.assigned().later(partition.truncateFully(offset));
+            case Cut.None _ -> then.run();
+            case Cut.To(long offset) -> prepareTruncation(of, offset, () -> {
+                // Nothing on this disk tells which transactions are open in the tier. From the log's start on, the
+                // leader's batches tell, or it sends this replica to the tier, which does.
+                all.assigned().later(
+                        partition.isRemote(offset) ? partition.truncateFully(start) : partition.truncateTo(offset));
+                all.assigned().wasCut(partition);
+                after.run();
+            });
+            case Cut.Anew(long offset) -> truncateFully(of, offset, after);
         }
-        all.assigned().wasCut(partition);
-        long first = Math.max(start, cut instanceof Cut.To(long offset) ? offset : of.endOffset());
+    }
+
+    /// As [AssignedPartitions#prepareTruncation].
+    void prepareTruncation(Followed of, long offset, Task truncate) {
+        of.following.preparesCut(true);
+        all.assigned().prepareTruncation(of.partition, offset, () -> {
+            of.following.preparesCut(false);
+            truncate.run();
+        });
+    }
+
+    private void truncateFully(Followed of, long offset, Task then) {
+        prepareTruncation(of, AssignedPartitions.WHOLE_LOG, () -> {
+            all.assigned().later(of.partition.truncateFully(offset));
+            all.assigned().wasCut(of.partition);
+            then.run();
+        });
+    }
+
+    private void reportLoss(Partition partition, long first, long end) {
         if (first >= end) return;
         all.shard().traffic().truncated(end - first);
         LOG.warn("Truncated offsets {} to {} of {}, which its leader, broker {}, does not have. Records among them"
@@ -274,8 +299,7 @@ final class Fetcher {
     /// Empties a log so that it is copied again from `startOffset`.
     void discard(Followed of, long startOffset) {
         of.following.begunAnew();
-        all.assigned().later(of.partition.truncateFully(startOffset));
-        all.assigned().wasCut(of.partition);
+        truncateFully(of, startOffset, () -> { });
     }
 
     /// Adds the lag of each partition for which the leader has responded.

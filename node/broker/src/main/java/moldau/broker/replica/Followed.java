@@ -96,6 +96,7 @@ final class Followed extends FetchSession.Member implements Copy {
     boolean mayBeAsked(long nowMs) {
         if (isAsked || !following.mayFetch(nowMs)) return false;
         Log log = partition.log();
+        if (!log.knowsProducers()) return false;
         return log.settings().durability() == LogSettings.Durability.REPLICATED
                 || log.recoveryPoint() >= log.endOffset();
     }

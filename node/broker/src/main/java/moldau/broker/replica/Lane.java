@@ -186,8 +186,8 @@ final class Lane {
         if (row.divergingEpoch().epoch() >= 0) {
             var leaders = new EpochEnd(row.divergingEpoch().epoch(), row.divergingEpoch().endOffset());
             long end = of.endOffset();
-            fetcher.cut(of, of.following.diverged(of, leaders));
-            LOG.info("{} diverged from its leader's log: truncated from offset {} to {}", of, end, of.endOffset());
+            fetcher.cut(of, of.following.diverged(of, leaders), () -> LOG.info(
+                    "{} diverged from its leader's log: truncated from offset {} to {}", of, end, of.endOffset()));
             return;
         }
         if (!goesOn(of, of.freshCopy.fetched(row, all.self().id()))) return;
@@ -247,7 +247,7 @@ final class Lane {
     }
 
     private void written(Followed of, FetchResponse.Partition row) {
-        if (row.errorCode() != Errors.NONE || row.divergingEpoch().epoch() >= 0) return;
+        if (row.errorCode() != Errors.NONE || row.divergingEpoch().epoch() >= 0 || of.following.preparesCut()) return;
         boolean isTiered = of.partition.log().settings().tiering().isOn();
         try {
             of.partition.told(row.highWatermark(),
@@ -278,9 +278,9 @@ final class Lane {
         askBound(of, LATEST, end -> askBound(of, EARLIEST, start -> {
             of.isAsked = false;
             long before = of.endOffset();
-            fetcher.cut(of, of.following.outOfRange(of, start, end));
-            LOG.info("{} was outside its leader's offset range [{}, {}]: moved from offset {} to {}",
-                    of, start, end, before, of.endOffset());
+            fetcher.cut(of, of.following.outOfRange(of, start, end), () -> LOG.info(
+                    "{} was outside its leader's offset range [{}, {}]: moved from offset {} to {}",
+                    of, start, end, before, of.endOffset()));
         }));
     }
 

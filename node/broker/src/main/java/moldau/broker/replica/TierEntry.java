@@ -2,6 +2,7 @@ package moldau.broker.replica;
 
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.broker.storage.AssignedPartitions;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
@@ -87,8 +88,10 @@ final class TierEntry {
             of.isAsked = false;
             of.following.begunAnew();
             try {
-                all.assigned().beginAnew(of.partition, beginning);
-                of.partition.log().raiseStart(Math.min(logStart, beginning.offset()));
+                fetcher.prepareTruncation(of, AssignedPartitions.WHOLE_LOG, () -> {
+                    all.assigned().beginAnew(of.partition, beginning);
+                    of.partition.log().raiseStart(Math.min(logStart, beginning.offset()));
+                });
             } catch (RuntimeException | Error failure) {
                 all.shard().broken(of.partition, failure);
             }

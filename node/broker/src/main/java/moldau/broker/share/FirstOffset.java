@@ -57,6 +57,7 @@ final class FirstOffset {
                         if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) {
                             throw failure;
                         }
+                        search.finish();
                         boolean isOutdated = partition.isRemote(start) || !search.isOf(partition.log());
                         if (isOutdated) byTime(partition, timestampMs, start, guard, found);
                         else found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]);

@@ -37,6 +37,9 @@ import moldau.wire.mirror.TopicMirror;
 /// carried out one after the other; an image is shown to clients when all it promises is ready, but
 /// for logs found at a start that take long to open: those follow ([PendingLogs]).
 public final class AssignedPartitions {
+    /// In place of an offset, for a truncation that leaves nothing.
+    public static final long WHOLE_LOG = -1;
+
     /// How long a change waits for logs that were found. A start with a few hundred is through by then.
     private static final long FOUND_NANOS_MAX = 300_000_000L;
 
@@ -52,6 +55,7 @@ public final class AssignedPartitions {
     private final LogMoves moves;
     private final Component listener;
     private final DroppedReplicas dropped;
+    private final RetentionQueue retention;
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
     private boolean busy;
     /// Whether the metadata knew of this life, once: until then nothing is led.
@@ -113,6 +117,7 @@ public final class AssignedPartitions {
         this.tuning = tuning;
         this.listener = listener;
         this.dropped = new DroppedReplicas(nodeId, shard, opener, moves, listener, this::reopen);
+        this.retention = new RetentionQueue(shard, this::later);
         shard.drops(dropped);
         shard.whenAbsent((topicId, index) -> {
             TopicImage topic = openings.isEmpty() ? null : shard.image().topic(topicId);
@@ -286,6 +291,22 @@ public final class AssignedPartitions {
         if (!stopped && now != null) assume(partition, now, image);
     }
 
+    public RetentionQueue retention() {
+        return retention;
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    /// Runs `truncate` once it can do so without holding up the event loop, which may be at once. It never runs if the
+    /// partition gets another role first. Nothing may be appended meanwhile.
+    ///
+    /// @param offset that `truncate` cuts the log at, or [#WHOLE_LOG]
+    public void prepareTruncation(Partition partition, long offset, Task truncate) {
+        new SlicedTruncation(this, partition, offset, truncate).step();
+    }
+
     /// Drops a log and begins it behind what its tier has.
     public void beginAnew(Partition partition, Tier.Beginning beginning) {
         later(partition.beginAnew(beginning));
@@ -300,9 +321,12 @@ public final class AssignedPartitions {
         shard.writeGathered();
         listener.leadsNoMore(partition);
         partition.stopLeading();
-        later(offset > partition.log().endOffset() ? partition.truncateFully(offset) : partition.truncateTo(offset));
-        wasCut(partition);
-        reconsider(partition);
+        boolean isWhole = offset > partition.log().endOffset();
+        prepareTruncation(partition, isWhole ? WHOLE_LOG : offset, () -> {
+            later(isWhole ? partition.truncateFully(offset) : partition.truncateTo(offset));
+            wasCut(partition);
+            reconsider(partition);
+        });
     }
 
     /// Whether the image is as new as this life of the broker, or newer.
@@ -444,6 +468,7 @@ public final class AssignedPartitions {
         stopped = true;
         moves.stop();
         dropped.stop();
+        retention.stop();
         for (Partition each : shard.partitions()) if (each.isLeader()) listener.leadsNoMore(each);
         openings.cancel();
         this.settled = settled;

@@ -218,11 +218,13 @@ final class LogMove implements FutureReplica {
     }
 
     @Override
-    public void removeOld(long nowMs) {
-        if (copy == null) return;
+    public boolean removeSomeOld(long nowMs) {
+        if (copy == null) return false;
         Succession.follow(copy, partition.log());
         // The copy deletes only what the original has deleted, which may be keeping expired records for a queue.
-        remove(copy.removeOld(nowMs, _ -> 0));
+        Removal removal = copy.removeSomeOld(nowMs, _ -> 0).removal();
+        remove(removal);
+        return removal != null;
     }
 
     @Override

@@ -14,10 +14,10 @@ import moldau.base.fault.DiskFault;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.partition.Partition;
 import moldau.broker.upkeep.CleanerSlots;
-import moldau.log.AbortedTransaction;
 import moldau.log.Cleaning;
 import moldau.log.ClosedSegment;
 import moldau.log.Log;
+import moldau.log.LogRead;
 import moldau.log.tier.RemoteSegment;
 import moldau.log.tier.SegmentNotes;
 import moldau.log.tier.SegmentObjects;
@@ -168,6 +168,10 @@ final class TierLeader {
     private boolean copy() {
         Log log = partition.log();
         if (!log.settings().tiering().movesOut() || all.tier.copyRate.isExceeded()) return false;
+        if (log.tier().nextToCopyRead() instanceof LogRead read) {
+            all.shard.logReads().runInBackground(partition, read, this::hurry);
+            return false;
+        }
         ClosedSegment next = log.tier().nextToCopy(all.shard.wallMs());
         if (next == null) return false;
         if (leftovers(next.outline().start()) >= LEFTOVERS_MAX) {
@@ -175,12 +179,16 @@ final class TierLeader {
             return false;
         }
         SegmentObjects.Content content = each -> {
+            var beside = new SegmentObjects.Beside(next.producers(), next.outline().history(), next.aborted());
             next.read(each);
-            return new SegmentObjects.Beside(next.producers(), next.outline().history(), next.aborted());
+            return beside;
         };
         write(next.outline(), SegmentNotes.NONE,
                 new TierSteps.Source(content, () -> next.isOf(partition.log()), this::unreadable), tiered.job,
-                this::ended);
+                isWell -> {
+                    if (isWell && !partition.isGone()) all.shard.guard(partition).run(next::uploaded);
+                    ended(isWell);
+                });
         return true;
     }
 
@@ -222,7 +230,7 @@ final class TierLeader {
                 log.earliestOffset(), Math.min(log.startOffset(), log.lastStableOffset()), log.settings(), wallMs);
         if (compaction == null) return;
         Cleaning.Limits limits = CleanerSlots.Rules.of(all.tier.settings(), all.tier.keyTableBytes()).limits();
-        List<AbortedTransaction> aborts = log.abortedTransactions(log.earliestOffset(), compaction.end());
+        var aborts = log.abortedTransactionsLater(log.earliestOffset(), compaction.end());
         NavigableMap<Long, Integer> history = log.tier().history();
         var groups = new ArrayDeque<TierCompaction.Group>();
         Guard guard = guardOf(compaction);
@@ -230,9 +238,10 @@ final class TierLeader {
         if (!all.tier.isCompacting.compareAndSet(false, true)) return;
         compacting = compaction;
         guard.run(() -> all.tier.copiers.run(null,
-                () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)), all.shard.loop(),
+                () -> groups.addAll(compaction.plan(limits, aborts.get(), history, wallMs)), all.shard.loop(),
                 guard.done(failure -> {
-                    if (failure != null) all.steps.warn("compact", tiered.id, failure);
+                    if (failure instanceof DiskFault fault) unreadable(fault);
+                    else if (failure != null) all.steps.warn("compact", tiered.id, failure);
                     rewrite(compaction, groups, failure == null);
                 })));
     }

@@ -144,7 +144,7 @@ final class TieredPartition implements Tier {
         long copiedEnd = map().reach(log.startOffset());
         all.shard.guard(partition).run(() -> {
             log.tier().copiedEnd(copiedEnd);
-            if (log.settings().tiering().movesOut()) all.assigned.later(log.removeOld(all.shard.wallMs()));
+            if (log.settings().tiering().movesOut()) all.assigned.retention().add(partition);
         });
         return map();
     }

@@ -3,6 +3,7 @@ package moldau.broker.upkeep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -11,6 +12,8 @@ import moldau.base.Containment;
 import moldau.base.Guard;
 import moldau.base.LogDir;
 import moldau.base.Saturating;
+import moldau.base.Task;
+import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.metrics.CleanerFigures;
@@ -20,12 +23,14 @@ import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.log.Cleaning;
 import moldau.log.Log;
+import moldau.log.LogRead;
 import moldau.log.Logs;
+import moldau.log.Removal;
 import moldau.log.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compacts the logs of one shard, one at a time, on `Work`: at once, or piece by piece where
+/// Compacts the logs of one shard, one at a time, on `Work`: group by group, and in smaller pieces where
 /// `log.cleaner.io.max.bytes.per.second` asks for pauses.
 ///
 /// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
@@ -54,6 +59,8 @@ public final class Compactor {
     /// The others of `unreadable`, with the number of repairs that their logs had had before the failed cleaning.
     private final Map<Partition, Integer> corrupt = new HashMap<>();
     private int repairsBefore;
+    /// The segments that the cleaning under way has replaced, and that may still wait for `file.delete.delay.ms`.
+    private final List<Removal> replaced = new ArrayList<>();
     private boolean underWay;
     private double dirtiestRatio;
     private long checkedMs;
@@ -121,7 +128,6 @@ public final class Compactor {
             end();
             return;
         }
-        cleaning.keepDeletionsFrom(followers.neededFrom(dirtiest));
         shard.compacting(dirtiest);
         goOn(dirtiest, dirtiest.log(), cleaning);
     }
@@ -142,45 +148,68 @@ public final class Compactor {
     private void end() {
         cleaners.leave(shard.loop());
         shard.compacting(null);
+        replaced.clear();
         underWay = false;
     }
 
     private void goOn(Partition partition, Log log, Cleaning cleaning) {
         CleanerSlots.Rules now = rules.get();
         long bytesMax = now.isThrottled() ? (long) now.bytesPerSecond() / PIECES_PER_SECOND + 1 : Long.MAX_VALUE;
-        boolean[] isDone = {false};
         long began = shard.clock().nowNanos();
-        Guard ofCleaning = guardOf(partition, cleaning);
-        shard.work().run(null, () -> isDone[0] = cleaning.run(bytesMax), shard.loop(), ofCleaning.done(failure -> {
+        cleaning.keepDeletionsFrom(followers.neededFrom(partition));
+        run(partition, log, cleaning, () -> cleaning.run(bytesMax), () -> {
+            if (cleaning.hasGroup()) swap(partition, cleaning, () -> pause(partition, log, cleaning, began));
+            else pause(partition, log, cleaning, began);
+        });
+    }
+
+    /// Runs a job of the cleaning on `Work`, and `then` unless the cleaning has to end.
+    private void run(Partition partition, Log log, Cleaning cleaning, Work.Job job, Task then) {
+        shard.work().run(null, job, shard.loop(), guardOf(partition, cleaning).done(failure -> {
             if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
-            boolean isOver = isDone[0] || failure != null;
-            if (isOver) {
-                end();
-                if (partition.log() == log) done(partition, cleaning, failure);
+            boolean stands = stands(partition, log, cleaning);
+            if (stands && failure == null) {
+                then.run();
                 return;
             }
-            pause(partition, log, cleaning, began);
+            boolean isOfDisk = failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.BROKEN;
+            if (stands || isOfDisk && !partition.isGone() && partition.log() == log) report(partition, failure);
+            abandon(cleaning);
         }));
+    }
+
+    /// A move to another directory would have to begin again after each group that loses a tombstone.
+    private static boolean stands(Partition partition, Log log, Cleaning cleaning) {
+        return partition.log() == log && !partition.isGone() && partition.move() == null && cleaning.isCurrent();
     }
 
     /// Waits until the rate allows the next piece. It looks again every second, because a rate that is so low that the
     /// pause would never end may be corrected.
     private void pause(Partition partition, Log log, Cleaning cleaning, long beganNanos) {
+        if (cleaning.isOver()) {
+            finish(partition, cleaning);
+            return;
+        }
         CleanerSlots.Rules now = rules.get();
         double seconds = now.isThrottled() ? cleaning.used() / now.bytesPerSecond() * cleaners.busy() : 0;
         long dueNanos = Saturating.plus(beganNanos, (long) (seconds * SECOND_NANOS));
         long wakeNanos = Math.min(dueNanos, shard.clock().nowNanos() + SECOND_NANOS);
         shard.loop().at(wakeNanos, guardOf(partition, cleaning).task(() -> {
-            if (partition.log() != log || partition.isGone()) abandon(cleaning);
+            if (!stands(partition, log, cleaning)) abandon(cleaning);
             else if (wakeNanos < dueNanos) pause(partition, log, cleaning, beganNanos);
             else goOn(partition, log, cleaning);
         }));
     }
 
     private void abandon(Cleaning cleaning) {
+        close(cleaning, () -> { });
+    }
+
+    private void close(Cleaning cleaning, Task then) {
         shard.work().run(null, cleaning::abandon, shard.loop(), failure -> {
             end();
             shard.reportingBugs("compaction").done(failure);
+            guard.run(then);
         });
     }
 
@@ -223,13 +252,22 @@ public final class Compactor {
                 && !unreadable.contains(of) && !(failing.get(of) instanceof GuardedJob job && job.isPaused());
         if (!may) return 0;
         try {
-            return of.log().dirtRatio(shard.wallMs());
+            LogRead read = of.log().dirtRead();
+            if (read == null) return of.log().dirtRatio(shard.wallMs());
+            survey(of, read);
         } catch (DiskFault fault) {
             shard.broken(of, fault);
         } catch (RuntimeException | Error bug) {
             failed(of, bug);
         }
         return 0;
+    }
+
+    private void survey(Partition partition, LogRead read) {
+        shard.logReads().runInBackground(partition, read, () -> {
+            if (partition.log().dirtRead() instanceof LogRead next) survey(partition, next);
+            else if (dirtRatio(partition) > 0) guard.run(this::look);
+        });
     }
 
     /// Notes how far all logs are clean.
@@ -245,11 +283,8 @@ public final class Compactor {
         notes.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), ends);
     }
 
-    private void done(Partition partition, Cleaning cleaning, RuntimeException failure) {
-        if (partition.isGone()) return;
-        tookMs = shard.clock().nowMs() - beganMs;
+    private void report(Partition partition, RuntimeException failure) {
         switch (failure) {
-            case null -> swap(partition, cleaning);
             case Malformed malformed -> giveUp(partition, malformed.getMessage());
             case DiskFault fault when fault.kind() == DiskFault.Kind.ROTTEN -> {
                 giveUp(partition, fault.getMessage());
@@ -260,37 +295,45 @@ public final class Compactor {
         }
     }
 
-    private void swap(Partition partition, Cleaning cleaning) {
-        Log log = partition.log();
+    private void finish(Partition partition, Cleaning cleaning) {
+        tookMs = shard.clock().nowMs() - beganMs;
         // A batch of more keys than there is room for would be tried for ever.
-        if (cleaning.cleanedUpTo() <= log.cleanEnd()) {
+        if (cleaning.isCramped()) {
             unreadable.add(partition);
             cramped.put(partition, keysMax);
             LOG.error("{} is not compacted, so it keeps growing: a batch has more than the {} keys that a cleaner has"
                     + " room for. Raise log.cleaner.dedupe.buffer.size or log.cleaner.io.buffer.load.factor, or lower"
                     + " log.cleaner.threads.", partition, keysMax);
         }
-        try {
-            assigned.later(log.cleaned(cleaning));
-        } catch (RuntimeException | Error failure) {
-            shard.broken(partition, failure);
-            return;
-        }
-        shard.work().run(null, cleaning::syncRenames, shard.loop(), failure -> {
-            if (!partition.isGone() && partition.log() == log) guard.run(() -> synced(partition, cleaning, failure));
-        });
-        shard.loop().insist(guard.task(this::look));
+        close(cleaning, this::look);
     }
 
-    /// If the checkpoint came first, a power cut could bring old values back into the part that counts as clean. No
-    /// later cleaning would remove them, but it would remove their tombstones.
-    private void synced(Partition partition, Cleaning cleaning, RuntimeException failure) {
-        if (failure == null) {
-            partition.log().cleaningSynced(cleaning);
-            note(partition.directory());
-        } else if (!isHarmless(failure)) {
+    private void swap(Partition partition, Cleaning cleaning, Task then) {
+        Log log = partition.log();
+        try {
+            Removal removal = log.cleaned(cleaning);
+            assigned.later(removal);
+            replaced.add(removal);
+        } catch (RuntimeException | Error failure) {
             shard.broken(partition, failure);
+            abandon(cleaning);
+            return;
         }
+        // If the checkpoint came first, a power cut could bring old values back into the part that counts as clean. No
+        // later cleaning would remove them, but it would remove their tombstones.
+        run(partition, log, cleaning, () -> settle(cleaning), () -> {
+            log.cleaningSynced(cleaning);
+            note(partition.directory());
+            then.run();
+        });
+    }
+
+    /// Blocks. The event loop leaves `replaced` alone meanwhile.
+    private void settle(Cleaning cleaning) {
+        cleaning.syncRenames();
+        if (!cleaning.isShortOfRoom()) return;
+        replaced.forEach(Removal::run);
+        replaced.clear();
     }
 
     /// A full disk, or a log that was renamed meanwhile, only leaves work for a later cleaning.

@@ -137,6 +137,7 @@ public final class LogUpkeep implements Component {
     public void checkNow() {
         if (stopped) return;
         retention();
+        assigned.retention().drain();
         if (compacting != null) compacting.look();
     }
 
@@ -170,7 +171,7 @@ public final class LogUpkeep implements Component {
     }
 
     private void walk(ArrayList<Partition> all, int from, Each each) {
-        // Retention and the expiry of producers must not meet an append that could still be taken back.
+        // The expiry of producers must not meet an append that could still be taken back.
         shard.writeGathered();
         int end = Math.min(all.size(), from + PARTITIONS_PER_TURN);
         for (int i = from; i < end; i++) {
@@ -186,12 +187,7 @@ public final class LogUpkeep implements Component {
     }
 
     private void retention() {
-        walk(this::removeOld);
-    }
-
-    private void removeOld(Partition partition) {
-        assigned.later(partition.removeOld(() -> shard.guard(partition).run(() -> removeOld(partition))));
-        if (partition.move() != null) partition.move().removeOld(shard.wallMs());
+        shard.partitions().forEach(assigned.retention()::add);
     }
 
     private void expireProducers() {

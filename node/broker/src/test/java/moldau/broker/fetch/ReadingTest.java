@@ -160,7 +160,7 @@ class ReadingTest {
         shard.starts(_ -> {});
         for (int i = 0; i < 3; i++) broker.append(0);
         broker.universe.run(SECOND);
-        broker.on(shard.loop(), () -> broker.assigned[shard.loop().index()].later(partition.removeOld(() -> {})));
+        broker.on(shard.loop(), () -> broker.assigned[shard.loop().index()].retention().add(partition));
         broker.universe.run(SECOND);
         assertEquals(3, partition.log().earliestOffset());
 

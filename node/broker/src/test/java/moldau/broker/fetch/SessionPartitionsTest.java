@@ -148,7 +148,7 @@ class SessionPartitionsTest {
     void retentionInAQuietPartitionReachesTheNextRequest() {
         append(1);
         for (int i = 0; i < 2; i++) fetch();
-        broker.on(broker.shard(1).loop(), () -> partition(1).removeOld(() -> {}));
+        broker.on(broker.shard(1).loop(), () -> partition(1).removeSomeOld(() -> {}));
         broker.universe.run(10 * MILLI);
 
         assertEquals(List.of(1), fetch());

@@ -22,6 +22,7 @@ public final class Following {
     private final int epoch;
     private final boolean isLeaderMoldau;
     private boolean isCutting;
+    private boolean preparesCut;
     private boolean isFenced;
     private long pausedUntilMs = Long.MIN_VALUE;
     private int failures;
@@ -119,9 +120,18 @@ public final class Following {
         return !isCutting && !isFenced;
     }
 
-    /// The cut is done, and durable: bytes cut off will not be back after a crash.
+    /// While a cut is being prepared, a sync of the log does not settle it.
+    public void preparesCut(boolean isPreparing) {
+        preparesCut = isPreparing;
+    }
+
+    public boolean preparesCut() {
+        return preparesCut;
+    }
+
+    /// All cuts so far are durable: bytes cut off will not be back after a crash.
     public void settled() {
-        isCutting = false;
+        isCutting &= preparesCut;
     }
 
     /// Whether nothing has failed since the last fetch that went well.

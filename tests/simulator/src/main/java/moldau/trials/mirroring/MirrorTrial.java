@@ -40,6 +40,7 @@ public final class MirrorTrial {
 
     private MirrorTrial(long seed) {
         this.universe = new Universe(seed, Weather.CALM);
+        universe.turnBudget().enforce();
         this.chance = new Chance(seed, "story", 0);
         this.west = new SiteAdmin(universe, new Site(universe, "west"));
         this.east = new SiteAdmin(universe, new Site(universe, "east"));

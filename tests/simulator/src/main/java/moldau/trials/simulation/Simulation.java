@@ -79,6 +79,7 @@ public final class Simulation {
         this.presidents = new Presidents(stage, cluster);
         this.replays = new ReplayLedger(stage, cluster, replicas);
         var images = new ImageLedger(stage, cluster, replicas);
+        universe.turnBudget().enforce();
         universe.fabric().tap(requests::newTap);
         universe.witness(new Witness() {
             @Override

@@ -32,6 +32,7 @@ final class TwinRun {
 
     TwinRun(long seed, TwinStory story, boolean isFast) {
         this.universe = new Universe(seed, Weather.CALM);
+        universe.turnBudget().enforce();
         this.story = story;
         this.cluster = new TwinCluster(universe, story, isFast);
         this.admin = new TwinAdmin(universe, cluster, story);

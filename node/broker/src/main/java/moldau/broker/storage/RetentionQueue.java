@@ -1,0 +1,90 @@
+package moldau.broker.storage;
+
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
+import moldau.log.LogRead;
+import moldau.log.Removal;
+import moldau.log.Retention;
+
+/// Applies retention to a shard's logs, with one slice in each turn of the event loop. The partitions take turns, so
+/// that thousands of expired segments in one of them hold up no other. On the shard's loop.
+public final class RetentionQueue {
+    /// Of those that have nothing to delete.
+    private static final int PARTITIONS_PER_TURN = 100;
+
+    private final Shard shard;
+    private final Consumer<Removal> deleteLater;
+    private final LinkedHashSet<Partition> due = new LinkedHashSet<>();
+    private final Set<Partition> reading = new HashSet<>();
+    private boolean isScheduled;
+    private boolean isStopped;
+
+    RetentionQueue(Shard shard, Consumer<Removal> deleteLater) {
+        this.shard = shard;
+        this.deleteLater = deleteLater;
+    }
+
+    /// Deletes what has expired in the partition, beginning in one of the next turns.
+    public void add(Partition partition) {
+        due.add(partition);
+        schedule();
+    }
+
+    /// Works off all that is due in this turn, for a test that has moved its broker's clock and expects the outcome.
+    public void drain() {
+        while (!isStopped && !due.isEmpty()) applySome();
+    }
+
+    void stop() {
+        isStopped = true;
+    }
+
+    private void schedule() {
+        if (isScheduled || isStopped || due.isEmpty()) return;
+        shard.loop().insist(this::turn);
+        isScheduled = true;
+    }
+
+    private void turn() {
+        isScheduled = false;
+        if (!isStopped) applySome();
+        schedule();
+    }
+
+    private void applySome() {
+        // Retention must not meet an append that could still be taken back.
+        shard.writeGathered();
+        for (int left = PARTITIONS_PER_TURN; left > 0 && !due.isEmpty(); left--) {
+            Partition partition = due.iterator().next();
+            due.remove(partition);
+            try {
+                if (!partition.isGone() && applySlice(partition)) break;
+            } catch (RuntimeException | Error failure) {
+                shard.broken(partition, failure);
+            }
+        }
+    }
+
+    /// @return whether files were changed
+    private boolean applySlice(Partition partition) {
+        long activeBefore = partition.log().activeBaseOffset();
+        Retention.Slice slice = partition.removeSomeOld(() -> add(partition));
+        deleteLater.accept(slice.removal());
+        boolean hasCopyShrunk = partition.move() != null && partition.move().removeSomeOld(shard.wallMs());
+        if (slice.read() != null) read(partition, slice.read());
+        else if (slice.hasMore() || hasCopyShrunk) due.add(partition);
+        return slice.removal() != null || hasCopyShrunk || partition.log().activeBaseOffset() != activeBefore;
+    }
+
+    private void read(Partition partition, LogRead read) {
+        if (!reading.add(partition)) return;
+        shard.logReads().run(partition, read, () -> !isStopped, mayGoOn -> {
+            reading.remove(partition);
+            if (mayGoOn) add(partition);
+        });
+    }
+}

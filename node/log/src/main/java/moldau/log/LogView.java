@@ -1,0 +1,96 @@
+package moldau.log;
+
+import moldau.base.Disk;
+import moldau.base.Path;
+
+/// A log's segments as they were at one moment, for a job that reads them off the event loop. Capturing it reads
+/// nothing. The log goes on meanwhile, so what the job finds counts only if the view [#isCurrent] afterwards.
+final class LogView {
+    final Log log;
+    final Disk disk;
+    final Path directory;
+    private final Segment[] segments;
+    private final long[] maxTimestamps;
+    private final int written;
+    private final int edits;
+    private final int truncations;
+    private int firstRead = Integer.MAX_VALUE;
+    private int lastRead = -1;
+
+    LogView(Log log) {
+        this.log = log;
+        this.disk = log.durable().lease();
+        this.directory = log.directory();
+        this.segments = new Segment[log.segments.count()];
+        this.maxTimestamps = new long[segments.length];
+        for (int i = 0; i < segments.length; i++) {
+            segments[i] = log.segments.get(i);
+            maxTimestamps[i] = segments[i].knownMaxTimestamp();
+        }
+        this.written = log.tip.written();
+        this.edits = log.compaction.edits();
+        this.truncations = log.truncations();
+        log.segments.active().store(log.bench());
+    }
+
+    int count() {
+        return segments.length;
+    }
+
+    long baseOffset(int i) {
+        return segments[i].baseOffset;
+    }
+
+    /// The segment that `offset` belongs to; the first one if it is below all.
+    int indexOf(long offset) {
+        int i = segments.length - 1;
+        while (i > 0 && baseOffset(i) > offset) i--;
+        return i;
+    }
+
+    /// The log's own segment, which only its event loop may use.
+    Segment original(int i) {
+        return segments[i];
+    }
+
+    /// Whether the segment has left the log since. On any thread.
+    boolean isRetired(int i) {
+        return segments[i].isRetired;
+    }
+
+    /// A copy of the segment for the calling thread.
+    Segment open(int i) {
+        firstRead = Math.min(firstRead, i);
+        lastRead = Math.max(lastRead, i);
+        return Segment.view(directory, baseOffset(i), i == segments.length - 1 ? written : -1, maxTimestamps[i]);
+    }
+
+    /// The segment's largest timestamp. It blocks if the log did not know it.
+    long maxTimestamp(Workbench bench, int i) {
+        if (maxTimestamps[i] == Segment.UNKNOWN_TIME) maxTimestamps[i] = open(i).maxTimestamp(bench);
+        return maxTimestamps[i];
+    }
+
+    /// Tells the log what [#maxTimestamp] has found, so that nobody has to read it again. On the log's loop.
+    void shareTimestamps() {
+        if (!isUnedited()) return;
+        for (int i = firstRead; i <= lastRead; i++) {
+            if (!segments[i].knowsMaxTimestamp()) segments[i].knowMaxTimestamp(maxTimestamps[i]);
+        }
+    }
+
+    /// Whether the segments that were read are still the log's, and hold what they held. On the log's loop.
+    boolean isCurrent() {
+        for (int i = firstRead; i <= lastRead; i++) if (isRetired(i)) return false;
+        return isUnedited();
+    }
+
+    /// Whether the log has begun another segment since. On the log's loop.
+    boolean hasRolled() {
+        return log.segments.active() != segments[segments.length - 1];
+    }
+
+    private boolean isUnedited() {
+        return edits == log.compaction.edits() && truncations == log.truncations();
+    }
+}
