@@ -124,8 +124,17 @@ public final class Records implements AutoCloseable {
     /// @throws Malformed if the codec is unknown or its data broken
     public Records over(Batch batch, long unpackedBytesMax) {
         release();
-        return begin(batch.isLegacy() ? new Batch().wrap(LegacyBatch.upgrade(batch, this, unpackedBytesMax)) : batch,
-                unpackedBytesMax);
+        return begin(upgraded(batch, unpackedBytesMax), unpackedBytesMax);
+    }
+
+    /// Returns a message of the formats 0 and 1 as an uncompressed batch on the heap, and any other batch as it is. It
+    /// must not be called in the middle of a batch.
+    public Batch upgraded(Batch batch) {
+        return upgraded(batch, UNPACKED_BYTES_MAX);
+    }
+
+    private Batch upgraded(Batch batch, long unpackedBytesMax) {
+        return batch.isLegacy() ? new Batch().wrap(LegacyBatch.upgrade(batch, this, unpackedBytesMax)) : batch;
     }
 
     private Records begin(Batch batch, long unpackedBytesMax) {

@@ -91,6 +91,7 @@ final class RecordShape<K, V> implements Shape<ConsumerRecord<K, V>> {
     }
 
     private static TimestampType type(Batch batch) {
+        if (batch.magic() == 0) return TimestampType.NO_TIMESTAMP_TYPE;
         return batch.isAppendTime() ? TimestampType.LOG_APPEND_TIME : TimestampType.CREATE_TIME;
     }
 

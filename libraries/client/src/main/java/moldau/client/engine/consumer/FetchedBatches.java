@@ -95,7 +95,7 @@ public final class FetchedBatches<R> {
                 Batch batch = scan.batch();
                 end = Math.max(end, batch.nextOffset());
                 size += batch.size();
-                if (!batch.isLegacy() && !batch.isControl()) recordCount += batch.recordCount();
+                if (!batch.isControl()) recordCount += Math.max(0, batch.recordCount());
             }
         } catch (Malformed _) {
             // Whoever comes to it is told so.
@@ -224,14 +224,10 @@ public final class FetchedBatches<R> {
         batchEnd = batch.nextOffset();
         positionAfterOpened = Math.max(position, batch.nextOffset());
         if (batch.nextOffset() <= startOffset) return;
-        if (batch.isLegacy()) {
-            throw new Refused(Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT, partition.toString(),
-                    "batch at offset " + batch.baseOffset() + " has format " + batch.magic());
-        }
         leaderEpoch = batch.leaderEpoch();
         if (isLeftOut(batch, records)) return;
         if (handedOut instanceof HandedOut.AsBatches<R> whole) {
-            opened.add(whole.shape().of(partition, batch));
+            opened.add(whole.shape().of(partition, upgraded(batch, records)));
             offsets[0] = batch.lastOffset();
             bytesOpened += batch.size();
         } else {
@@ -239,15 +235,29 @@ public final class FetchedBatches<R> {
         }
     }
 
+    private Batch upgraded(Batch batch, Records records) {
+        try {
+            return records.upgraded(batch);
+        } catch (Malformed e) {
+            throw corrupt(batch, e.getMessage());
+        }
+    }
+
     /// Gives the records of a batch their shape, from an offset on.
     private void read(Batch batch, long from, Records records) {
         assert opened.isEmpty() : "records of the batch before are left";
-        least = batch.baseOffset();
-        unread = batch.recordCount();
         isTooLarge = false;
         try {
-            if (bounded != null) readOne(batch, from, records.over(batch));
-            else readOn(batch, from, records.over(batch));
+            // A compressed message of the formats 0 and 1 has neither number in its header.
+            least = records.over(batch).baseOffset();
+            unread = records.count();
+            if (bounded != null) readOne(batch, from, records);
+            else readOn(batch, from, records);
+        } catch (TooLargeToUnpack e) {
+            if (bounded == null) throw corrupt(batch, e.getMessage());
+            least = batch.baseOffset();
+            isTooLarge = true;
+            passOffset(batch, from, records);
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());
         }

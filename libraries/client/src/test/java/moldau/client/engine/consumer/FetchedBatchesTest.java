@@ -1,14 +1,18 @@
 package moldau.client.engine.consumer;
 
-import java.util.stream.IntStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32;
+import java.util.zip.GZIPOutputStream;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.Shape;
@@ -175,5 +179,36 @@ final class FetchedBatchesTest {
         ByteBuffer all = ByteBuffer.allocate(size);
         for (ByteBuffer each : parts) all.put(each.duplicate());
         return all.flip();
+    }
+
+    @Test
+    void messagesOfTheOldFormatsAreReadFromAnyOffset() throws IOException {
+        for (int magic = 0; magic < 2; magic++) {
+            var packed = new ByteArrayOutputStream();
+            try (var gzip = new GZIPOutputStream(packed)) {
+                // Inside format 1, offsets count from the first message.
+                for (int i = 1; i < 600; i++) {
+                    gzip.write(message(magic, 0, i - magic, Integer.toString(i).getBytes(UTF_8)).array());
+                }
+            }
+            for (int from : new int[] {0, 7, 599}) {
+                nextOffset = 600;
+                FetchedBatches<Received> chunk = chunk(from, null, joined(message(magic, 0, 0, "0".getBytes(UTF_8)),
+                        message(magic, 1, 599, packed.toByteArray()), plain("600")));
+
+                assertEquals(IntStream.rangeClosed(from, 600).mapToObj(String::valueOf).toList(), values(chunk));
+                assertEquals(601, chunk.position());
+            }
+        }
+    }
+
+    private static ByteBuffer message(int magic, int codec, long offset, byte[] value) {
+        var bytes = ByteBuffer.allocate(26 + 8 * magic + value.length);
+        bytes.putLong(offset).putInt(bytes.capacity() - 12).putInt(0).put((byte) magic).put((byte) codec);
+        if (magic == 1) bytes.putLong(1_000);
+        bytes.putInt(-1).putInt(value.length).put(value);
+        var crc = new CRC32();
+        crc.update(bytes.array(), 16, bytes.capacity() - 16);
+        return bytes.putInt(12, (int) crc.getValue()).flip();
     }
 }
