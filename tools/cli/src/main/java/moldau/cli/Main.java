@@ -4,6 +4,7 @@ import java.util.List;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProcessEnd;
 import moldau.cli.terminal.Terminal;
+import moldau.client.net.ClientLog;
 
 /// The `moldau` command, and Kafka's scripts, whose name comes as the first word. What a command does
 /// is in its own class; here they only find their way.
@@ -11,6 +12,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        ClientLog.silenceAll();
         Terminal terminal = Terminal.ofProcess();
         int exit = run(terminal, List.of(args));
         terminal.out().flush();

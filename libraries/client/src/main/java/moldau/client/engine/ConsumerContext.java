@@ -3,6 +3,7 @@ package moldau.client.engine;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.net.ClientLog;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 
@@ -12,6 +13,10 @@ public record ConsumerContext(
     /// Empty for a consumer without a group.
     public String groupId() {
         return settings.find(ConsumerSettings.GROUP_ID).orElse("");
+    }
+
+    public ClientLog log() {
+        return links.log();
     }
 
     /// How long to wait before something that failed is asked again.

@@ -217,6 +217,7 @@ public final class Leaders {
         picture = picture.after(answer);
         brokers = answer.brokers();
         links.entrances().learn(answer);
+        links.requestLog().described(answer);
         drawnMs = links.nowMs();
     }
 }

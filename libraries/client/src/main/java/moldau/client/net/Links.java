@@ -60,6 +60,8 @@ public final class Links implements AutoCloseable {
     private final OsWorld own;
     private final Loop loop;
     private final ClientFailure failure;
+    private final ClientLog log;
+    private final RequestLog requestLog;
     private final List<Endpoint> bootstrap;
     /// Null among brokers.
     private final Controllers controllers;
@@ -100,6 +102,10 @@ public final class Links implements AutoCloseable {
         this.network = world.network();
         this.loop = world.loops().data(0);
         this.failure = new ClientFailure(world, clientId);
+        this.log = new ClientLog(clientId, this::nowMs);
+        this.requestLog = new RequestLog(log);
+        // A node and the simulator report on their own clients.
+        if (!(world instanceof LibraryWorld)) log.silence();
     }
 
     private static OsWorld realWorld() {
@@ -142,6 +148,7 @@ public final class Links implements AutoCloseable {
         links.patience = Patience.of(settings);
         links.searchesEagerly = !Patience.setsBackoffs(settings);
         links.nodePass = settings.given().get(NODE_PASS);
+        if (links.nodePass != null) links.log.silence();
         try {
             links.network = links.security.network(world, settings);
         } catch (Throwable e) {
@@ -193,6 +200,14 @@ public final class Links implements AutoCloseable {
     /// opened with, so only a new client can use those that have replaced them.
     public boolean wasTurnedAway() {
         return wasTurnedAway;
+    }
+
+    public ClientLog log() {
+        return log;
+    }
+
+    RequestLog requestLog() {
+        return requestLog;
     }
 
     public LinkTally tally() {
@@ -287,6 +302,7 @@ public final class Links implements AutoCloseable {
             @Override
             public void answered(Response response, int version) {
                 if (response != null) tally.answered(nowNanos() - askedNanos);
+                requestLog.answered(at, request, response);
                 answer.complete(response);
             }
 
@@ -294,6 +310,7 @@ public final class Links implements AutoCloseable {
             public void unanswered(Silence why) {
                 if (why.cause() == Silence.Cause.UNSAFE || why.cause() == Silence.Cause.DENIED) wasTurnedAway = true;
                 entrances.failed(at);
+                requestLog.unanswered(at, request, why);
                 answer.completeExceptionally(failure.hasHappened() ? failure.exception() : failure(at, request, why));
             }
 
@@ -541,6 +558,7 @@ public final class Links implements AutoCloseable {
     public void close() {
         CompletableFuture<Void> done = failure.future();
         closed = true;
+        log.silence();
         try {
             if (loop.post(() -> {
                 for (WatchedLink each : links.values()) each.link.close();

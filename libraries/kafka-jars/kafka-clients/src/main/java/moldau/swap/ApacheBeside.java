@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 /// Warns if Apache's jars are on the class path too. Their classes have the same names as ours, and a mix fails late,
@@ -25,7 +24,7 @@ public final class ApacheBeside {
         if (jars.isEmpty()) return;
         String line = "Apache Kafka's classes are on the class path beside Moldau's of the same names, and the two do"
                 + " not mix: exclude them (" + String.join(", ", jars) + ").";
-        Logger log = LoggerFactory.getLogger(ApacheBeside.class);
+        Logger log = ApacheLoggers.getLogger(ApacheBeside.class);
         if (log instanceof NOPLogger) System.err.println(line);
         else log.warn(line);
     }

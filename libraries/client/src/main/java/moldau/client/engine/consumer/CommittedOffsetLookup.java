@@ -11,6 +11,7 @@ import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.net.BrokerRole;
+import moldau.client.net.ClientEvent;
 import moldau.wire.Errors;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
@@ -82,6 +83,7 @@ public final class CommittedOffsetLookup {
             }
         }
         Refused refusal = null;
+        var resumed = new LinkedHashMap<TopicPartition, Long>();
         for (ReadPosition each : missing) {
             each.asking = false;
             if (!each.wantsCommitted) continue;
@@ -89,12 +91,21 @@ public final class CommittedOffsetLookup {
             short error = row == null ? Errors.NETWORK_EXCEPTION : row.errorCode();
             if (error != Errors.NONE) {
                 holdBack(each);
+                if (error == Errors.UNSTABLE_OFFSET_COMMIT) {
+                    context.log().tell(ClientEvent.OFFSETS_PENDING, each.partition + " is not read, because its offset"
+                            + " in group " + context.groupId() + " is still being committed");
+                }
                 if (!Errors.retriable(error)) refusal = new Refused(error, each.partition.toString(), null);
             } else if (row.committedOffset() >= 0) {
                 each.seek(row.committedOffset(), row.committedLeaderEpoch());
+                resumed.put(each.partition, row.committedOffset());
             } else {
                 each.wantsCommitted = false;
             }
+        }
+        if (!resumed.isEmpty()) {
+            context.log().tell(ClientEvent.POSITION_SET,
+                    "Reading goes on at the offsets that group " + context.groupId() + " has committed: " + resumed);
         }
         if (refusal != null) throw refusal;
     }
@@ -102,6 +113,9 @@ public final class CommittedOffsetLookup {
     private void failed(List<ReadPosition> missing, Throwable why) {
         missing.forEach(this::holdBack);
         if (!CoordinatorFinder.passes(why)) throw CoordinatorFinder.unchecked(why);
+        if (why instanceof Refused) {
+            context.log().tell(ClientEvent.COORDINATOR_FAILED, "Committed offsets cannot be read: " + why.getMessage());
+        }
     }
 
     private void holdBack(ReadPosition reading) {

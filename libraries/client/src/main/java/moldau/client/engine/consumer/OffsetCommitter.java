@@ -23,6 +23,7 @@ import moldau.client.engine.consumer.CommitQueue.Commit;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -357,6 +358,7 @@ public final class OffsetCommitter {
         if (failure instanceof Unreachable || CoordinatorFinder.hasMoved(error)) coordinator.forget(at);
         if (error != Errors.NONE) member.commitRefused(error, sent);
         boolean again = failure != null && !refusal.isTopicGone && isWorthRepeating(commit, failure, error);
+        if (error != Errors.NONE) logRefusal(error, failure, again);
         synchronized (queue) {
             queue.answered(commit, failure, again);
             if (again && !isHeldUp) {
@@ -366,6 +368,19 @@ public final class OffsetCommitter {
             send();
         }
         context.inbox().nudge();
+    }
+
+    private void logRefusal(short error, RuntimeException failure, boolean isRepeated) {
+        ClientEvent event = switch (error) {
+            // Any rebalance can bring these, and the member logs if it loses its partitions.
+            case Errors.REBALANCE_IN_PROGRESS, Errors.ILLEGAL_GENERATION, Errors.STALE_MEMBER_EPOCH -> null;
+            case Errors.UNKNOWN_MEMBER_ID -> ClientEvent.MEMBERSHIP_LOST;
+            case Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID -> ClientEvent.COMMIT_REFUSED;
+            default -> Errors.retriable(error) ? ClientEvent.COORDINATOR_FAILED : ClientEvent.COMMIT_REFUSED;
+        };
+        if (event == null) return;
+        context.log().tell(event, error, "An offset commit of group " + context.groupId() + " was refused"
+                + (isRepeated ? ", and is sent again: " : ": ") + failure.getMessage());
     }
 
     /// Every commit waits for a coordinator that moves or loads, and for the heartbeat that brings the next epoch. What

@@ -12,6 +12,7 @@ import moldau.client.config.ConsumerSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.HeldPartitions;
+import moldau.client.net.ClientEvent;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +75,7 @@ public final class PartitionHandover implements HeldPartitions {
     public void take(Collection<TopicPartition> partitions, Runnable taken) {
         this.target = new TreeSet<>(partitions);
         this.taken = taken;
+        context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Group " + context.groupId() + " has assigned " + target);
         goOn();
     }
 
@@ -131,6 +133,7 @@ public final class PartitionHandover implements HeldPartitions {
     }
 
     private void revoke(Set<TopicPartition> gone) {
+        context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Group " + context.groupId() + " revokes " + gone);
         boolean keeps = false;
         try {
             timed(Timed.PARTITIONS_REVOKED, () -> listener.revoked(new TreeSet<>(gone)));
@@ -148,6 +151,8 @@ public final class PartitionHandover implements HeldPartitions {
         forgetTarget();
         Set<TopicPartition> all = owned();
         if (all.isEmpty()) return;
+        context.log().tell(ClientEvent.MEMBERSHIP_LOST, all, "The consumer is no longer in group " + context.groupId()
+                + ", and has lost " + all + ". What it has not committed will be read again");
         try {
             timed(Timed.PARTITIONS_LOST, () -> listener.lost(new TreeSet<>(all)));
         } finally {

@@ -21,6 +21,8 @@ public final class ReadPosition {
     public final TopicPartition partition;
     /// Timestamp, or -1 latest or -2 earliest: what to begin at; null once there is a position.
     Long beginAt;
+    /// The position that was out of range, while another is looked for; else [#NOWHERE].
+    long outOfRange = NOWHERE;
     /// Whether the group's committed offset is to be looked up first.
     boolean wantsCommitted;
     boolean asking;
@@ -151,6 +153,7 @@ public final class ReadPosition {
     private void moveTo(long offset) {
         furthest = Math.max(furthest, position);
         position = offset;
+        outOfRange = NOWHERE;
         isFetched = false;
         leaderEpoch = NO_EPOCH;
         foundEpoch = NO_EPOCH;

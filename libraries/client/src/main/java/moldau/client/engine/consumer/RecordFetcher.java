@@ -33,6 +33,7 @@ import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.consumer.StartLookup.LookUp;
 import moldau.client.net.BrokerRole;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.client.net.SearchPace;
@@ -341,6 +342,8 @@ public final class RecordFetcher {
     /// @return whether to go on trying
     private boolean damaged(ReadPosition reading) {
         reading.discard();
+        links.log().tell(ClientEvent.BATCH_CORRUPT, reading.partition, "The batch at offset " + reading.position()
+                + " of " + reading.partition + " is corrupt, and is fetched again");
         if (++reading.damagedTimes > DAMAGED_TIMES_MAX) {
             reading.damagedTimes = DAMAGED_AT_ONCE;
             reading.notBeforeMs = links.nowMs() + backoffMs;
@@ -478,9 +481,19 @@ public final class RecordFetcher {
                 Leaders.Topic topic = leaders.topic(each);
                 if (failure == null && topic != null) refuseForGood(topic);
             }
+            if (failure == null) logMissingPartitions();
         }));
     }
 
+    private void logMissingPartitions() {
+        for (ReadPosition each : active.list()) {
+            Leaders.Topic topic = leaders.topic(each.partition.topic());
+            if (topic != null && topic.error() == Errors.NONE && each.partition.partition() >= topic.partitions()) {
+                links.log().tell(ClientEvent.TOPIC_MISSING, topic.name(),
+                        "Partition " + each.partition + " does not exist: its topic has " + topic.partitions());
+            }
+        }
+    }
     private static void refuseForGood(Leaders.Topic topic) {
         if (topic.error() != Errors.NONE && !Errors.retriable(topic.error())) {
             throw TopicRefusal.of(topic.error(), topic.name());
@@ -601,6 +614,11 @@ public final class RecordFetcher {
     void holdBack(ReadPosition reading, String why) {
         reading.wake();
         troubles.put(reading.partition, why);
+        // A change of leader costs each partition one failure.
+        if (reading.failures > 0) {
+            links.log().tell(ClientEvent.FETCH_FAILED, reading.partition.topic(),
+                    reading.partition + " cannot be read: " + why);
+        }
         reading.near = ReadPosition.NOBODY;
         reading.notBeforeMs = links.nowMs() + links.patience().retry().ms(++reading.failures, links.random());
     }
@@ -641,7 +659,9 @@ public final class RecordFetcher {
             // Another replica may lack what its leader has.
             if (reading.near != ReadPosition.NOBODY) {
                 holdBack(reading, Errors.message(error));
-            } else if (!beginByPolicy(reading)) {
+            } else if (beginByPolicy(reading)) {
+                reading.outOfRange = wanted.offset();
+            } else {
                 throw noPosition(wanted.of, "offset " + wanted.offset() + " is out of range",
                         new OffsetOutOfRangeException(Map.of(wanted.of, wanted.offset())));
             }

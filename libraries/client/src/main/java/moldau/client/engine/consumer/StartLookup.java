@@ -1,5 +1,6 @@
 package moldau.client.engine.consumer;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.net.ClientEvent;
 import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
@@ -41,6 +43,21 @@ final class StartLookup {
                 context.inbox().add(() -> lookedUp(missing, answer, failure)));
     }
 
+    private void logReset(ReadPosition reading, long offset) {
+        String target = "offset " + offset + (reading.beginAt == Admin.EARLIEST ? ", the earliest"
+                : reading.beginAt == Admin.LATEST ? ", the latest"
+                : ", the first since " + Instant.ofEpochMilli(reading.beginAt));
+        long lost = reading.outOfRange;
+        if (lost == ReadPosition.NOWHERE) {
+            context.log().tell(ClientEvent.POSITION_SET, "The position of " + reading.partition + " is reset to "
+                    + target);
+            return;
+        }
+        context.log().tell(ClientEvent.POSITION_LOST, "Offset " + lost + " of " + reading.partition
+                + " is out of range, so auto.offset.reset moves the position to " + target + ". The consumer "
+                + (offset >= lost ? "skips " : "goes back by ") + Math.abs(offset - lost) + " offsets");
+    }
+
     private void lookedUp(List<LookUp> missing, Response answer, Throwable failure) {
         var found = new HashMap<TopicPartition, ListOffsetsResponse.Partition>();
         if (failure == null) {
@@ -60,8 +77,12 @@ final class StartLookup {
             if (row != null && row.errorCode() == Errors.NONE) {
                 fetcher.recovered(each);
                 // If no record is at or after the timestamp, the consumer starts at the end of the log.
-                if (row.offset() >= 0) each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
-                else each.begin(Admin.LATEST);
+                if (row.offset() < 0) {
+                    each.beginAt = Admin.LATEST;
+                    continue;
+                }
+                logReset(each, row.offset());
+                each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
             } else if (row == null || Errors.retriable(row.errorCode())
                     || row.errorCode() == Errors.FENCED_LEADER_EPOCH) {
                 fetcher.holdBack(each, row != null ? Errors.message(row.errorCode())

@@ -21,6 +21,7 @@ import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.ClassicMembership.State;
 import moldau.client.engine.group.ClassicMembership.Step;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.HeartbeatRequest;
@@ -388,6 +389,9 @@ public final class ClassicMember implements GroupMember {
                 .withRebalanceTimeoutMs(settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS))
                 .withMemberId(current().memberId()).withGroupInstanceId(instanceId)
                 .withProtocolType(PROTOCOL_TYPE).withProtocols(protocols);
+        if ((joined == null || joined.errorCode() == Errors.NONE) && !lastJoin.isCompletedExceptionally()) {
+            context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Joining group " + groupId + " for the topics " + said);
+        }
         var answered = askToJoin(request, Timed.JOIN, answer -> joined((JoinGroupResponse) answer, said));
         lastJoin = answered;
         firstJoin = request.memberId().isEmpty() ? answered : null;
@@ -435,6 +439,8 @@ public final class ClassicMember implements GroupMember {
         }
         boolean isBack = instanceId != null && !lastIn.memberId().equals(current().memberId());
         lastIn = current();
+        context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Joined group " + groupId + " as " + lastIn.memberId()
+                + " in generation " + lastIn.generation());
         context.observer().took(Timed.REBALANCE, links.nowMs() - rebalanceBegunMs);
         if (!ticking) links.loop().insist(this::tick);
         ticking = true;
@@ -537,6 +543,7 @@ public final class ClassicMember implements GroupMember {
                 memberId = ((JoinGroupResponse) links.await(unread, deadlineMs)).memberId();
             }
             if (memberId.isEmpty()) return;
+            context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Leaving group " + groupId);
             finder.tell(farewell(memberId, "unsubscribed"), deadlineMs);
         } catch (Unreachable | Refused e) {
             // It will be missed, which is the same, only later.

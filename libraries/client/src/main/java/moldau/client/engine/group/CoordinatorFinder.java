@@ -7,6 +7,7 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.net.BrokerRole;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.FindCoordinatorRequest;
@@ -53,6 +54,9 @@ public final class CoordinatorFinder {
 
     private void handleResponse(FindCoordinatorResponse answer, Throwable failure) {
         Throwable why = failure != null ? failure : refusal(answer);
+        if (failure == null && passes(why)) {
+            context.log().tell(ClientEvent.COORDINATOR_FAILED, "No coordinator is found for " + why.getMessage());
+        }
         Endpoint found = why != null ? null
                 : new Endpoint(answer.coordinators().getFirst().host(), answer.coordinators().getFirst().port());
         CompletableFuture<Endpoint> ended;

@@ -14,6 +14,7 @@ import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.HeartbeatMembership.State;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -186,6 +187,10 @@ public final class HeartbeatMember implements GroupMember {
             var answer = (ConsumerGroupHeartbeatResponse) response;
             long nowMs = links.nowMs();
             if (CoordinatorFinder.hasMoved(answer.errorCode())) coordinator.forget(at);
+            if (request.memberEpoch() == 0 && answer.errorCode() == Errors.NONE) {
+                context.log().tell(ClientEvent.MEMBERSHIP_CHANGED,
+                        "Joined group " + context.groupId() + " as " + memberId + " in epoch " + answer.memberEpoch());
+            }
             switch (locked(() -> membership.answered(request, answer, nowMs))) {
                 case NOTHING -> { }
                 case TAKE -> context.inbox().addForPoll(() -> aim(answer.assignment(), nowMs));

@@ -6,6 +6,7 @@ import moldau.client.Unreachable;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
@@ -152,6 +153,7 @@ public final class HeartbeatSender<Q extends Request> {
     public void leave(Q farewell, long deadlineMs) {
         failure = null;
         if (farewell == null || links.failure().hasHappened()) return;
+        context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Leaving group " + context.groupId());
         try {
             coordinator.tell(farewell, deadlineMs);
         } catch (Unreachable | Refused _) {

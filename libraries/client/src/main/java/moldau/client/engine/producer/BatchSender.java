@@ -10,8 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.client.engine.producer.ProduceRequests.Leaving;
 import moldau.client.net.BrokerRole;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.client.net.SearchPace;
@@ -107,8 +109,18 @@ final class BatchSender {
     void tell(List<BatchOutcome> finished) {
         for (BatchOutcome each : finished) {
             if (each.failure() != null) observer.failed(each.batch().lane.topic(), each.batch().count());
+            if (each.failure() instanceof Refused || each.failure() instanceof Unreachable) {
+                log(ClientEvent.SEND_FAILED, each, "has failed for good");
+            }
             each.tell(links.failure());
         }
+    }
+
+    /// Without the lock, because the program's logger may send its lines through a producer.
+    private void log(ClientEvent event, BatchOutcome outcome, String fate) {
+        BatchQueue lane = outcome.batch().lane;
+        links.log().tell(event, List.of(lane.topic(), outcome.error()),
+                "A batch for " + lane + " " + fate + ": " + outcome.failure().getMessage());
     }
 
     /// Takes out what may leave now, and sets the timer for what may leave later.
@@ -240,6 +252,7 @@ final class BatchSender {
     }
 
     private void answered(Leaving leaving, List<BatchOutcome> outcomes) {
+        List<BatchOutcome> retried = new ArrayList<>();
         List<BatchOutcome> finished;
         synchronized (gathered) {
             underWayTo(leaving.broker()).removeIf(each -> each == leaving);
@@ -251,6 +264,7 @@ final class BatchSender {
                 each.batch().isUnderWay = false;
                 if (!gathered.isAlive(each.batch())) continue;
                 if (settlement.settle(each)) finish(each);
+                else retried.add(each);
                 // Also where it is not tried again: the next batch should find the leader.
                 if (Errors.retriable(each.error())) moved.add(lane.topic());
                 if (each.error() == Errors.NOT_LEADER_OR_FOLLOWER && leaders.leader(lane.at()) == leaving.broker()) {
@@ -262,8 +276,11 @@ final class BatchSender {
             finished = gathered.takeFinished();
         }
         tell(finished);
+        for (BatchOutcome each : retried) {
+            if (BatchSettlement.isTooLarge(each.error())) log(ClientEvent.BATCH_SPLIT, each, "is split in two");
+            else log(ClientEvent.SEND_RETRIED, each, "will be sent again");
+        }
     }
-
     /// Asks who leads, at most once per backoff.
     private void askPicture(Set<String> topics) {
         if (pictureAsked) return;

@@ -90,7 +90,7 @@ final class BatchSettlement {
 
     /// Returns whether the batch exceeded the topic's message or segment size, in which case this attempt wrote
     /// nothing.
-    private static boolean isTooLarge(short error) {
+    static boolean isTooLarge(short error) {
         return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
     }
 }

@@ -3,6 +3,7 @@ package moldau.client.engine.producer;
 import moldau.base.Saturating;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -42,6 +43,10 @@ final class ProducerIdRequests {
     private void answered(Response response, Throwable failure) {
         var answer = (InitProducerIdResponse) response;
         if (failure instanceof Unreachable || failure == null && Errors.retriable(answer.errorCode())) {
+            if (failure == null) {
+                links.log().tell(ClientEvent.PRODUCER_WAITS,
+                        "Nothing is sent, because the producer gets no id: " + Errors.message(answer.errorCode()));
+            }
             long pauseNanos = links.patience().retry().nanos(++failures, links.random());
             links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), this::retryRequest);
             return;

@@ -19,6 +19,7 @@ import moldau.client.engine.producer.TransactionEffect.Call;
 import moldau.client.engine.producer.TransactionEffect.DropRecords;
 import moldau.client.engine.producer.TransactionEffect.Renumber;
 import moldau.client.engine.producer.TransactionEffect.Return;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.client.net.SearchPace;
 import moldau.wire.Errors;
@@ -224,6 +225,11 @@ public final class TransactionDriver {
             failures = 0;
             sendRequest(ask);
             return;
+        }
+        // In a busy producer, each transaction may have to wait a moment for the end of the one before.
+        if (ask.after() != Errors.CONCURRENT_TRANSACTIONS) {
+            links.log().tell(ClientEvent.PRODUCER_WAITS, "A request for the transactions of " + identity.transactionalId
+                    + " is sent again: " + Errors.message(ask.after()));
         }
         links.loop().at(links.nanosIn(pauseMs(ask.after())), () -> sendRequest(ask));
     }

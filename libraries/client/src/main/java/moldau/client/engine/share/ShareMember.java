@@ -8,6 +8,7 @@ import moldau.client.Refused;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -113,6 +114,8 @@ final class ShareMember {
 
     private void beat() {
         if (links.nowMs() - polledMs > context.settings().get(ConsumerSettings.MAX_POLL_INTERVAL_MS)) {
+            context.log().tell(ClientEvent.MEMBERSHIP_LOST,
+                    "The consumer leaves share group " + context.groupId() + ", because it was not polled in time");
             stop();
             return;
         }
@@ -149,6 +152,9 @@ final class ShareMember {
             epoch = answer.memberEpoch();
             if (answer.assignment() != null) {
                 assignment = answer.assignment().topicPartitions();
+                context.log().tell(ClientEvent.MEMBERSHIP_CHANGED, "Share group " + context.groupId() + " has assigned "
+                        + assignment.stream().mapToInt(each -> each.partitions().size()).sum() + " partitions of "
+                        + topics + " to " + id);
                 context.inbox().nudge();
             }
             beatIn(hasOtherTopics ? 0 : answer.heartbeatIntervalMs());

@@ -32,6 +32,7 @@ import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.consumer.TopicRefusal;
 import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.ClientEvent;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -436,6 +437,11 @@ public final class ShareWorker<R> {
             counts.acknowledgements.addAndGet(count);
             if (failure != null) counts.failedAcknowledgements.addAndGet(count);
             else if (!acks.renewed().isEmpty()) handAgain(acks.renewed());
+            if (failure != null) {
+                context.log().tell(ClientEvent.ACKNOWLEDGEMENT_FAILED, acks.partition().topic(), "Records of "
+                        + acks.partition().topicPartition() + " may be delivered again, because their acknowledgement"
+                        + " failed: " + failure.getMessage());
+            }
             if (!keepsOutcomes) return;
             outcomes.add(new Outcome(acks.partition(), acks.offsets(), acks.recordCount(), failure));
         }
@@ -469,6 +475,9 @@ public final class ShareWorker<R> {
         public void failed(Throwable why) {
             boolean isDamage = why instanceof Refused refused && refused.code() == Errors.CORRUPT_MESSAGE;
             if (CoordinatorFinder.passes(why) && !isDamage) {
+                if (why instanceof Refused) {
+                    context.log().tell(ClientEvent.FETCH_FAILED, "A share fetch failed: " + why.getMessage());
+                }
                 leaders.doubt();
                 return;
             }

@@ -69,7 +69,8 @@ public final class Renamer {
             Files.writeString(target, SwapNames.in(Files.readString(file)));
         } else if (path.endsWith(CLASS)) {
             String name = path.substring(0, path.length() - CLASS.length());
-            byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file), SwapNames::in);
+            byte[] renamed = ConstantTexts.changed(Files.readAllBytes(file),
+                    text -> text.equals("org/slf4j/LoggerFactory") ? "moldau/swap/ApacheLoggers" : SwapNames.in(text));
             byte[] linkable = OpenClasses.opened(name, SupplierBridges.bridged(name, renamed));
             byte[] complete = ProducerInternals.added(name, RemovedMethods.restored(name, linkable));
             Files.write(target, EntryPoints.watched(name, ProducerTransactions.added(name, complete)));

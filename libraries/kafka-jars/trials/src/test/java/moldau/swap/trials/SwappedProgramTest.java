@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +48,22 @@ class SwappedProgramTest {
         try (Server server = startNode()) {
             assertEquals(List.of("handled {ann=123, bob=123, eva=123}", "committed 9"),
                     run(List.of(), ParallelProgram.class, server.bootstrapServers()).out());
+        }
+    }
+
+    @Test
+    void theClientsSayWhatGoesWrongUnderApachesLoggers() throws Exception {
+        try (Server server = startNode(); var deaf = new Socket()) {
+            deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+            String down = "127.0.0.1:" + deaf.getLocalPort();
+            List<String> lines = run(TestedJars.LOGBACK, TroubledProgram.class, server.bootstrapServers(), down).out();
+            for (String expected : List.of("WARN .*producer.internals.Sender .*in-0 has failed for good.*",
+                    "WARN .*clients.NetworkClient .*" + down + ".*bootstrap.servers.*",
+                    "WARN .*clients.NetworkClient .*Topic misspelled does not exist.*",
+                    "INFO .*ConsumerCoordinator .*Joined group g .*", "INFO .*has assigned \\[in-0].",
+                    "WARN .*consumer.internals.* Offset 1 of in-0 is out of range.* skips 9 offsets.*")) {
+                assertTrue(lines.stream().anyMatch(each -> each.matches(expected)), expected + " in " + lines);
+            }
         }
     }
 

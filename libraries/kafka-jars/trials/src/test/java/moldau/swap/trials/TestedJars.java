@@ -12,6 +12,7 @@ final class TestedJars {
     /// Jars, or folders of classes where the build has not packed them.
     static final List<Path> SWAPPED = matching("/(kafka-[a-z-]+/target/|moldau-kafka-[^/]+\\.jar$)");
     static final List<Path> LIBRARIES = matching("/(slf4j-api|zstd-jni|lz4-java|snappy-java|rocksdbjni)-[^/]+\\.jar$");
+    static final List<Path> LOGBACK = matching("/logback-[^/]+\\.jar$");
     static final List<Path> PROGRAM = matching("/test-classes$");
 
     private TestedJars() {}
