@@ -118,6 +118,12 @@ public interface Disk {
             return false;
         }
 
+        /// Syncs the file, and drops it from the page cache from `position` on, so that reads show what the disk has.
+        /// Linux reports a failed writeback only once, and then keeps serving the unwritten pages. Blocks.
+        default void evict(long position) {
+            sync();
+        }
+
         long modifiedWallMs();
 
         /// Bytes `[position, position + bytes)`, to be sent from the page cache. Stays readable

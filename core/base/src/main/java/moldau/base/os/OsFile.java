@@ -168,6 +168,16 @@ final class OsFile implements Disk.File {
     }
 
     @Override
+    public void evict(long position) {
+        sync();
+        try {
+            if (LinuxCalls.Support.EXISTS) PageCache.evict(real, position);
+        } catch (IOException e) {
+            throw Faults.of(e, "drop the cached pages of", real, 0);
+        }
+    }
+
+    @Override
     public long modifiedWallMs() {
         try {
             return Files.getLastModifiedTime(real).toMillis();

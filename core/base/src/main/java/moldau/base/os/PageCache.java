@@ -2,15 +2,20 @@ package moldau.base.os;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
+import java.lang.invoke.MethodHandle;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import moldau.base.backport.NeedsNewerJava;
 
-/// Finds out whether a range of a file is in Linux's page cache, and brings it there. Neither copies a byte.
+/// Finds out whether a range of a file is in Linux's page cache, brings it there, and drops it. No byte is copied.
 @NeedsNewerJava(guard = "LinuxCalls.Support.EXISTS")
 final class PageCache {
     private static final Path NOWHERE = Path.of("/dev/null");
+    private static final int POSIX_FADV_DONTNEED = 4;
+    /// The kernel caches a file in units of up to this size, and keeps a unit that the range covers only in part.
+    private static final long FOLIO_BYTES_MAX = 2 << 20;
 
     private PageCache() {}
 
@@ -34,5 +39,17 @@ final class PageCache {
         } catch (IOException _) {
             // The code that sends these bytes will get the same error, and report it.
         }
+    }
+
+    /// Drops the clean pages from `position` to the end of the file, if its file system can do that.
+    static void evict(Path file, long position) throws IOException {
+        long from = position - position % FOLIO_BYTES_MAX;
+        LinuxCalls.with(file, LinuxCalls.READ, (state, fd) ->
+                (int) Calls.FADVISE.invokeExact(state, fd, from, 0L, POSIX_FADV_DONTNEED));
+    }
+
+    private static final class Calls {
+        static final MethodHandle FADVISE = LinuxCalls.function(
+                "posix_fadvise", ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
     }
 }

@@ -149,6 +149,7 @@ public final class CrashPoints {
             case Step.FolderMade made -> "make directory #" + made.folder();
             case Step.Synced synced -> "sync " + tree.nameOf(synced.inode());
             case Step.SyncFailed failed -> "failing sync of " + tree.nameOf(failed.inode());
+            case Step.Evicted evicted -> "evict " + tree.nameOf(evicted.inode());
             case Step.FolderSynced synced -> "sync directory " + tree.nameOf(synced.folder());
             case Step.EntryChanged changed ->
                 "in " + tree.nameOf(changed.folder()) + ": " + changed.change();

@@ -1,5 +1,6 @@
 package moldau.base.sim;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ sealed interface Node {
         final Extent platter;
         final List<Change> pending;
         long modifiedWallMs;
+        private boolean hasLostPages;
 
         sealed interface Change {
             /// @param lost a failed sync dropped its pages: it will never be on the platter
@@ -47,6 +49,7 @@ sealed interface Node {
         public Inode copy() {
             Inode copy = new Inode(id, cache.copy(), platter.copy(), new ArrayList<>(pending));
             copy.modifiedWallMs = modifiedWallMs;
+            copy.hasLostPages = hasLostPages;
             return copy;
         }
 
@@ -58,8 +61,16 @@ sealed interface Node {
 
         /// Pages that a failed sync dropped: they are still read, and never written.
         void lose() {
+            hasLostPages = true;
             pending.replaceAll(change -> change instanceof Change.Write w
                     ? new Change.Write(w.position(), w.bytes(), true) : change);
+        }
+
+        /// Bytes that a test has spoiled before their sync are only in the cache, so other files stay as they are.
+        void evict(int position) {
+            if (!hasLostPages || position >= platter.size()) return;
+            var stored = ByteBuffer.allocate(platter.size() - position);
+            cache.write(position, stored.array(), platter.read(position, stored));
         }
 
         static void put(Extent extent, Change change, boolean hole) {

@@ -110,6 +110,12 @@ final class SimFile implements Disk.File {
     }
 
     @Override
+    public void evict(long position) {
+        sync();
+        disk.apply(new Step.Evicted(node, (int) position));
+    }
+
+    @Override
     public long modifiedWallMs() {
         return inode().modifiedWallMs;
     }

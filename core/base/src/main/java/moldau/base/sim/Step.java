@@ -11,6 +11,9 @@ sealed interface Step {
 
     record SyncFailed(int inode) implements Step {}
 
+    /// A synced file left the page cache, from `position` on.
+    record Evicted(int inode, int position) implements Step {}
+
     /// A file came into being, unnamed yet.
     record FileMade(int inode) implements Step {}
 

@@ -65,6 +65,7 @@ final class Tree {
                 inode.settle(inode.pending.size());
             }
             case Step.SyncFailed failed -> inode(failed.inode()).lose();
+            case Step.Evicted evicted -> inode(evicted.inode()).evict(evicted.position());
             case Step.EntryChanged changed -> {
                 Folder folder = folder(changed.folder());
                 Folder.put(folder.cache, changed.change());

@@ -203,6 +203,11 @@ public final class ReservingDisk implements Disk {
         }
 
         @Override
+        public void evict(long position) {
+            file.evict(position);
+        }
+
+        @Override
         public Path path() {
             return file.path();
         }
