@@ -134,6 +134,22 @@ class JoiningTest {
     }
 
     @Test
+    @Tag("long")
+    void aNodeThatHasLostItsWholeDirectoryGetsItsOldPlace() throws Exception {
+        String first = start("a", "--listen", "127.0.0.1");
+        start("b", "--join", first);
+        until("2 voters", "quorum", "status", "-b", first);
+        String third = start("c", "--join", first);
+        until("3 voters", "quorum", "status", "-b", first);
+        processes.getLast().destroyForcibly().waitFor();
+
+        start("new", "--join", first, "--port", third.substring(third.indexOf(':') + 1));
+        assertTrue(read(folder.resolve("new/said")).contains("node 3 had the address " + third));
+        until("; 1 may fail", "quorum", "status", "-b", first);
+        until("3 of 3 nodes run", "cluster", "status", "-b", first);
+    }
+
+    @Test
     void aSeedThatIsNotThereIsNamed() {
         Said said = Said.of("", List.of("server", "start", "--join", "127.0.0.1:1"));
 

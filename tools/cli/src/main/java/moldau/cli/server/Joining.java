@@ -5,12 +5,13 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Endpoint;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -65,19 +66,18 @@ final class Joining {
     private void join() {
         String seed = Session.withPorts(given.get("--join", ""));
         Session.run(seed, cluster -> {
-            join(seed, Place.in(cluster),
-                    InheritedSettings.of(cluster, terminal, given, folder, Map.of(), "PLAINTEXT"));
+            join(seed, cluster);
             return Exit.OK;
         });
     }
 
-    private void join(String seed, Place place, Map<String, String> inherited) {
+    private void join(String seed, ClusterClients cluster) {
+        Map<String, String> inherited = InheritedSettings.of(cluster, terminal, given, folder, Map.of(), "PLAINTEXT");
         String host = given.has("--listen") ? given.get("--listen", "") : hereAsSeenBy(seed);
         int port = port(host);
-        var controllers = new ArrayList<>(place.controllers());
-        if (place.votes()) controllers.add(Place.shown(host) + ":" + (port + 1));
-        var node = new NewNode(folder, place.id(), place.votes(), host, port, controllers, place.brokers(),
-                place.grows());
+        Place place = Place.in(cluster, new Endpoint(host, port), terminal);
+        var node = new NewNode(folder, place.id(), place.votes(), host, port, place.controllersWith(host, port + 1),
+                place.brokers(), place.grows());
         node.join(place.clusterId(), inherited);
     }
 

@@ -1,12 +1,16 @@
 package moldau.cli.server;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
 import moldau.balance.ReplicationDefaults;
+import moldau.base.Endpoint;
+import moldau.cli.local.NewNode;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Quorum;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeQuorumResponse;
@@ -14,7 +18,7 @@ import moldau.wire.message.DescribeQuorumResponse;
 /// The id and role of a joining node. The first three nodes become quorum voters, so that one may fail. Later nodes are
 /// only brokers.
 ///
-/// @param id an unused node id
+/// @param id the id of the node that had this address, or else an unused one
 /// @param votes whether the node also becomes a controller
 /// @param controllers the `host:port` of each existing controller
 /// @param brokers the number of brokers, including the new node
@@ -22,8 +26,9 @@ import moldau.wire.message.DescribeQuorumResponse;
 record Place(String clusterId, int id, boolean votes, List<String> controllers, int brokers, boolean grows) {
     private static final int VOTERS = 3;
 
+    /// @param own the new node's address on the listener through which `cluster` is reached
     /// @throws Failure if the cluster does not say where its controllers are
-    static Place in(ClusterClients cluster) {
+    static Place in(ClusterClients cluster, Endpoint own, Terminal terminal) {
         DescribeClusterResponse known = cluster.admin().describeCluster(true);
         Quorum.Status quorum = cluster.admin().quorum().describe();
         List<String> controllers = controllers(quorum);
@@ -35,8 +40,38 @@ record Place(String clusterId, int id, boolean votes, List<String> controllers, 
         }
         var voters = quorum.partition().currentVoters();
         boolean votes = voters.size() < VOTERS && voters.stream().noneMatch(each -> each.replicaDirectoryId().isZero());
-        return new Place(known.clusterId(), freeId(known, quorum), votes, controllers,
-                known.brokers().size() + 1, ReplicationDefaults.of(cluster.admin()).grows());
+        boolean grows = ReplicationDefaults.of(cluster.admin()).grows();
+        if (predecessor(known, own) instanceof Integer id) {
+            terminal.err().println("warning node " + id + " had the address " + own + ": this node takes its place, and"
+                    + " copies its data from the other nodes");
+            return new Place(known.clusterId(), id, voters.stream().anyMatch(each -> each.replicaId() == id),
+                    controllers, known.brokers().size(), grows);
+        }
+        int id = freeId(known, quorum);
+        for (var each : known.brokers()) {
+            if (!each.isFenced()) continue;
+            terminal.err().println("warning node " + each.brokerId() + " on " + each.host() + " is down, and this node"
+                    + " joins as node " + id + " without replacing it. Only a node with the same address does that."
+                    + " If it is gone for good, run `moldau broker drain " + each.brokerId() + "`");
+        }
+        return new Place(known.clusterId(), id, votes, controllers, known.brokers().size() + 1, grows);
+    }
+
+    /// The id is stored on the node's disk, so after the loss of that disk only the address tells who the node was.
+    ///
+    /// @return null if no node had this address, or one is still listening there
+    private static Integer predecessor(DescribeClusterResponse cluster, Endpoint own) {
+        return cluster.brokers().stream()
+                .filter(each -> shown(each.host()).equalsIgnoreCase(shown(own.host())) && each.port() == own.port())
+                .filter(each -> each.isFenced() || NewNode.freePorts(own.host(), own.port()) == own.port())
+                .map(each -> each.brokerId()).findFirst().orElse(null);
+    }
+
+    /// The addresses of the controllers, with the new node's own if it votes.
+    List<String> controllersWith(String host, int port) {
+        var all = new LinkedHashSet<>(controllers);
+        if (votes) all.add(shown(host) + ":" + port);
+        return List.copyOf(all);
     }
 
     static List<String> controllers(Quorum.Status quorum) {

@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import moldau.base.Endpoint;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Spec;
@@ -116,16 +116,16 @@ final class Securing {
                 "ssl.keystore.location", folder.resolve("node.pem").toString(), "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder.resolve("ca.pem").toString());
         Session.run(welcome.brokers(), asNode, cluster -> {
-            make(Place.in(cluster), welcome,
+            int port = port(host);
+            make(Place.in(cluster, new Endpoint(host, portForBrokers(host, port)), terminal), welcome,
                     InheritedSettings.of(cluster, terminal, given, folder, welcome.shared(), "SASL_SSL,BROKERS"),
-                    host, port(host));
+                    host, port);
             return Exit.OK;
         });
     }
 
     private void make(Place place, JoinResponse welcome, Map<String, String> inherited, String host, int port) {
-        var controllers = new ArrayList<>(place.controllers());
-        if (place.votes()) controllers.add(host + ":" + (port + 1));
+        List<String> controllers = place.controllersWith(host, port + 1);
         Map<String, String> settings = settings(host, port, place.votes());
         settings.putAll(inherited);
         settings.putAll(welcome.shared());
@@ -156,8 +156,12 @@ final class Securing {
         return authority.pem();
     }
 
+    private static int portForBrokers(String host, int port) {
+        return NewNode.freePorts(host, port + 2);
+    }
+
     private Map<String, String> settings(String host, int port, boolean votes) {
-        String brokers = host + ":" + NewNode.freePorts(host, port + 2);
+        String brokers = host + ":" + portForBrokers(host, port);
         var settings = new LinkedHashMap<String, String>();
         settings.put("listeners", "SASL_SSL://" + host + ":" + port + ",BROKERS://" + brokers
                 + (votes ? ",CONTROLLER://" + host + ":" + (port + 1) : ""));
