@@ -14,17 +14,15 @@ import moldau.wire.Uuid;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.NoOpRecord;
 
-/// An offset below which the metadata log is committed and flushed. No crash tears those batches and no leader has them
-/// truncated, so a log that ends earlier is damaged. That stays true if Apache Kafka uses the directory for a while.
+/// The end of the last change in the metadata log that is committed and flushed. No crash tears the batches before it
+/// and no leader has them truncated, so a log that ends earlier is damaged, or an older copy. That stays true if Apache
+/// Kafka uses the directory for a while.
 ///
 /// The file `moldau-committed` lies beside the log's directory, so that it outlasts the loss of that directory. It has
 /// the offset and its complement, eight bytes each, and then the `directory.id` as text, which voids it when the log
 /// directory is formatted again. Nobody waits for it to be written. On the controller's loop.
 final class CommitMark {
     static final Path FILE = new Path("moldau-committed");
-    /// An idle cluster commits two no-op records per second. For those, the mark advances only in steps of this many
-    /// offsets.
-    private static final int IDLE_STEP = 32;
 
     private final World world;
     private final Disk disk;
@@ -62,9 +60,9 @@ final class CommitMark {
     }
 
     void committed(long baseOffset, List<MetadataRecord> records) {
-        long end = baseOffset + records.size();
+        // An idle cluster commits two no-op records per second. A file copy of the log that lacks only those is whole.
         boolean isIdle = records.stream().allMatch(NoOpRecord.class::isInstance);
-        wanted = Math.max(wanted, isIdle ? (end / IDLE_STEP - 1) * IDLE_STEP : end);
+        if (!isIdle) wanted = Math.max(wanted, baseOffset + records.size());
         store();
     }
 

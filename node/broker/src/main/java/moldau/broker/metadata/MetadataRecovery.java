@@ -69,10 +69,12 @@ final class MetadataRecovery {
     }
 
     private DirectoryRefused refusal(String damage) {
-        return new DirectoryRefused("The metadata log in " + disk.dir() + " is damaged: " + damage + ". It was"
-                + " committed and flushed up to offset " + committedEnd + ", so no crash explains this.\n  to do: if"
-                + " the other controllers have a leader, delete " + disk.dir() + "/" + CommitMark.FILE
-                + ",\n    and this node fetches the records again. If it is the only controller, restore the damaged"
-                + " file: without\n    the records, it would forget the topics, settings and ACLs that they describe");
+        return new DirectoryRefused("The metadata log in " + disk.dir() + " is damaged, or is an older copy: " + damage
+                + ". Changes were committed and flushed up to offset " + committedEnd + ", so no crash explains this."
+                + "\n  to do: if the other controllers have a leader, delete " + disk.dir() + "/" + CommitMark.FILE
+                + ",\n    and this node fetches the records again. If not, restore a complete " + MetadataLog.PARTITION
+                + ".\n    To accept a restored copy as it is, delete the same file, and " + MetadataLog.PARTITION
+                + " on each node that is\n    only a broker. The cluster then forgets the later changes to topics,"
+                + " settings and ACLs");
     }
 }

@@ -20,7 +20,8 @@ import moldau.wire.record.MetadataRecord;
 /// nor a record for this, and a new one merely begins to wait again.
 ///
 /// It elects only where Apache Kafka would elect too, with one addition: if the last leader has lost its disk, and
-/// `min.insync.replicas` promises a second copy, it elects as soon as all replicas have reported.
+/// `min.insync.replicas` promises a second copy, it elects as soon as all replicas have reported. It does the same if
+/// all of them are empty, because waiting could save nothing then.
 public final class LogComparison {
     /// A broker lists this among its features if it reports its logs.
     public static final String FEATURE = "moldau.log.comparison";
@@ -198,7 +199,7 @@ public final class LogComparison {
 
         /// The brokers without which an election would be an unclean one that the topic does not allow.
         private Ids required(ReplicaLogs logs) {
-            if (isUnclean) return Ids.NONE;
+            if (isUnclean || haveAllReported(logs) && logs.areEmpty()) return Ids.NONE;
             if (!partition.complete().isEmpty()) return partition.complete();
             if (lastLeader == NO_BROKER) return partition.replicas();
             boolean isLastLeaderBack = electable.has(lastLeader) && logs.has(lastLeader);

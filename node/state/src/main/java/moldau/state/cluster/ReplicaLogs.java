@@ -17,6 +17,11 @@ record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker,
         return byBroker.containsKey(broker);
     }
 
+    /// Whether no log has ever had a record.
+    boolean areEmpty() {
+        return byBroker.keySet().stream().allMatch(each -> endOffset(each) == 0);
+    }
+
     /// Among equal logs one without a gap wins, then the last leader's, and then the first.
     ///
     /// @return -1 if none of the brokers has reported
