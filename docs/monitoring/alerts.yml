@@ -52,6 +52,16 @@ groups:
         for: 0m
         labels: {severity: critical}
         annotations: {summary: "A topic that clients wait for cannot be created. The node's log says why."}
+      - alert: RecordsLost
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="records-lost"})
+        for: 0m
+        labels: {severity: critical}
+        annotations: {summary: "The broker has given up records whose files were lost. The node's log says which."}
+      - alert: SegmentsMissing
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="segments-missing"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "A follower lacks segments, and has not fetched them again. The node's log says why."}
       - alert: UploadsFail
         expr: moldau_warning{rule="uploads-fail"}
         for: 0m

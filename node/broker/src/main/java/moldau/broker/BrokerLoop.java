@@ -63,6 +63,8 @@ import moldau.broker.replica.LeaderDriver;
 import moldau.broker.replica.LossRepair;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
+import moldau.broker.replica.RefillRoom;
+import moldau.broker.replica.RepairReport;
 import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
@@ -104,6 +106,7 @@ final class BrokerLoop {
     private final Local local;
     private final LogUpkeep upkeep;
     private final Fetchers fetchers;
+    private final LossRepair repair;
     /// Null where `log.cleaner.enable` is false.
     private final Compactor compacting;
 
@@ -124,7 +127,7 @@ final class BrokerLoop {
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
             ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
-            SlowNodes slowNodes) {}
+            SlowNodes slowNodes, RefillRoom refillRoom) {}
 
     /// @param settings gets each metadata change before replication does, so that settings such as throttles are
     ///     current
@@ -143,6 +146,9 @@ final class BrokerLoop {
         this.assigned = new AssignedPartitions(self, shard, common.shards(), common.opener(), moves, configs,
                 components);
         this.fetchers = replicate(common, configs);
+        this.repair = new LossRepair(fetchers, common.refillRoom(),
+                () -> configs.layers(shard.image()).effective().get(ReplicationSettings.MOLDAU_REPAIR_WAIT_MS));
+        components.add(repair);
         var reports = new DirectoryReports(
                 node.nodeId(), shard, common.directories(), needs.controller(), needs.brokerEpoch());
         components.add(reports);
@@ -181,6 +187,11 @@ final class BrokerLoop {
         fetchers.beginsAtTierEnd(() -> configs.layers(shard.image()).effective()
                 .get(TieringSettings.FOLLOWER_FETCH_LAST_TIERED_OFFSET_ENABLE));
         return tier;
+    }
+
+    /// Must be called on the event loop.
+    RepairReport repairs() {
+        return repair.report();
     }
 
     /// Returns [MissingStore#unreadable]. Must be called on the event loop.
@@ -274,7 +285,6 @@ final class BrokerLoop {
         var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
                 configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
         components.add(fetchers);
-        components.add(new LossRepair(fetchers));
         components.add(new LogReports(node.nodeId(), shard, needs.controller(), needs.brokerEpoch()));
         var proposals = new Proposals(new BrokerIncarnation(node.nodeId(), needs.brokerEpoch()), shard,
                 needs.controller(), rules.lagMsMax(), common.slowNodes().brokers());

@@ -54,6 +54,7 @@ import moldau.broker.partition.Throttles;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
+import moldau.broker.replica.RefillRoom;
 import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareSessions;
@@ -175,7 +176,7 @@ final class BrokerSide {
                     else needs.containment().report(Containment.Part.JOB, "checkpoint in " + directory, why);
                 }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
-                queueRoom, refusedTopics, mirrors, slowNodes);
+                queueRoom, refusedTopics, mirrors, slowNodes, new RefillRoom());
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);

@@ -22,6 +22,7 @@ import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Shard;
+import moldau.broker.replica.RepairReport;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.upkeep.StrayCleanup;
@@ -94,21 +95,23 @@ record BrokerVitals(
 
     /// Returns the background work that keeps failing. Clients are still served, so the node counts as healthy.
     List<LastingFailure> backgroundFailures(int node) {
-        record Work(String uploadFailure, CleanerFigures cleaner) {}
+        record Work(String uploadFailure, CleanerFigures cleaner, RepairReport repairs) {}
         var asked = new ArrayList<Asked<Work>>();
         for (BrokerLoop loop : loops) {
-            asked.add(queryLoop(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures())));
+            asked.add(queryLoop(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures(), loop.repairs())));
         }
         Asked<LastingFailure> ofStrays = queryLoop(loops.getFirst(), strays::warning);
         String uploadFailure = null;
+        RepairReport repairs = RepairReport.EMPTY;
         var uncleanable = new TreeSet<String>();
         for (Asked<Work> each : asked) {
             Work work = each.await();
             if (work == null) continue;
+            repairs = repairs.plus(work.repairs);
             if (work.uploadFailure != null) uploadFailure = work.uploadFailure;
             if (work.cleaner != null) work.cleaner.uncleanable().forEach(log -> uncleanable.add(log.partition()));
         }
-        var found = new ArrayList<LastingFailure>();
+        var found = new ArrayList<>(repairs.warnings(node));
         if (ofStrays.await() instanceof LastingFailure it) found.add(it);
         if (uploadFailure != null) {
             found.add(new LastingFailure(LastingFailure.Kind.UPLOADS_FAIL, "",
@@ -179,14 +182,22 @@ record BrokerVitals(
         for (LogDir each : dirs.all()) {
             if (dirs.isOffline(each)) found.add("log directory " + each.path() + " failed: its partitions are offline");
         }
-        var turns = new ArrayList<Asked<List<String>>>();
-        for (BrokerLoop each : loops) turns.add(queryLoop(each, each::partitionsWithoutStore));
-        var withoutStore = new ArrayList<String>();
-        for (Asked<List<String>> each : turns) {
-            List<String> partitions = each.await();
-            if (partitions == null) found.add(each.whom() + " is not responding");
-            else withoutStore.addAll(partitions);
+        record Unreadable(List<String> withoutStore, RepairReport repairs) {}
+        var turns = new ArrayList<Asked<Unreadable>>();
+        for (BrokerLoop each : loops) {
+            turns.add(queryLoop(each, () -> new Unreadable(each.partitionsWithoutStore(), each.repairs())));
         }
+        var withoutStore = new ArrayList<String>();
+        RepairReport repairs = RepairReport.EMPTY;
+        for (Asked<Unreadable> each : turns) {
+            if (each.await() instanceof Unreadable it) {
+                withoutStore.addAll(it.withoutStore);
+                repairs = repairs.plus(it.repairs);
+            } else {
+                found.add(each.whom() + " is not responding");
+            }
+        }
+        found.addAll(repairs.ailments());
         if (!withoutStore.isEmpty()) {
             found.add("this broker has no object store, but the older records of " + withoutStore.getFirst()
                     + (withoutStore.size() > 1 ? " and " + (withoutStore.size() - 1) + " more" : "")

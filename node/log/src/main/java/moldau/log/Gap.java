@@ -6,7 +6,9 @@ import java.util.List;
 import moldau.base.Path;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.Head;
 
 /// The offsets that a closed segment has lost, because its file was deleted or cut short. Readers get an error for
 /// them until the gap is closed. On the log's loop.
@@ -50,9 +52,13 @@ public final class Gap {
         return offset >= nextOffset && offset < endOffset;
     }
 
-    /// Returns the file that marks this gap. If an operator deletes it, the log is next opened without the gap.
-    public Path marker() {
-        return log.directory().child(segment.seal.name());
+    /// Whether the segment has no batch, so that there is nothing to [#flush].
+    public boolean isSegmentEmpty() {
+        return segment.size(log.bench()) == 0;
+    }
+
+    long missingBytes() {
+        return Math.max(0, segment.seal.fullBytes() - segment.size(log.bench()));
     }
 
     /// Appends the batches that continue the segment, as far as they are intact and have this log's epochs.
@@ -69,7 +75,7 @@ public final class Gap {
                 if (batch.lastOffset() < nextOffset) continue;
                 if (!expected.isPossible(batch) || !batch.isIntact()) break;
                 if (batch.baseOffset() >= endOffset) skipTo(endOffset);
-                else if (batch.nextOffset() <= endOffset) write(batch);
+                else if (batch.nextOffset() <= endOffset && fitsInSegment(batch)) write(batch);
                 else break;
                 expected.saw(batch);
             }
@@ -77,6 +83,11 @@ public final class Gap {
             // The other replica is corrupt from here on, and the caller asks the next one.
         }
         return offset() > before;
+    }
+
+    /// The range can be much larger in a replica that has not compacted it.
+    private boolean fitsInSegment(Batch batch) {
+        return segment.size(log.bench()) <= Integer.MAX_VALUE - batch.size();
     }
 
     private void write(Batch batch) {
@@ -96,7 +107,16 @@ public final class Gap {
 
     /// Gives up the records before `offset`, because no replica has them.
     public void skipTo(long offset) {
+        boolean reachesLogEnd = offset >= endOffset && endOffset == log.endOffset() && !isFilled();
+        if (reachesLogEnd && offset() > log.startOffset()) keepLastOffset();
         nextOffset = Math.clamp(offset, nextOffset, endOffset);
+    }
+
+    /// Followers and consumers reach the log's end only through a batch, so an empty one stays, as after compaction.
+    private void keepLastOffset() {
+        long last = endOffset - 1;
+        Head head = Head.DEFAULT.withBaseOffset(last).withLeaderEpoch(log.epochAt(last));
+        append(new BatchBuilder().begin(last).build(head, last));
     }
 
     /// Writes the indexes, and returns what makes the segment durable. It is not given to [Log#flushed].
@@ -116,8 +136,10 @@ public final class Gap {
     /// have been flushed.
     public void close() {
         assert isOpen() : this;
-        if (segment.size(log.bench()) > 0) segment.seal(log.bench(), endOffset);
-        else removeSegment();
+        if (isSegmentEmpty()) removeSegment();
+        else segment.seal(log.bench(), endOffset);
+        // The snapshots may have been deleted with the segments, and then each gap would read all earlier ones again.
+        if (log.losses().gapAt(endOffset) instanceof Gap next) next.producers = producers;
         log.durable().directoryChanged();
         log.health().revised();
     }

@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.nio.ByteBuffer;
+import java.util.function.IntPredicate;
 import java.util.zip.CRC32C;
 import moldau.base.Disk;
 import moldau.wire.batch.Batch;
@@ -40,6 +41,16 @@ final class GoodAgain {
     ///
     /// @return [#NOWHERE] if there is none
     int behind(int damaged, Fits fits) {
+        return find(damaged, position -> isGood(position, fits));
+    }
+
+    /// As [#behind], for a file that may have more damage or a torn end, so that only `fits` can tell a real batch.
+    int nextIntact(int damaged, Fits fits) {
+        return find(damaged, position ->
+            scan.over(file, position, limit, WINDOW_BYTES).next() && scan.isIntact() && fits.fits(scan.batch()));
+    }
+
+    private int find(int damaged, IntPredicate beginsAt) {
         ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES);
         int from = damaged + 1;
         while (limit - from >= Batch.HEADER_SIZE) {
@@ -48,7 +59,7 @@ final class GoodAgain {
             int last = read - Batch.HEADER_SIZE;
             for (int at = 0; at <= last; at++) {
                 int position = from + at;
-                boolean isFound = mayBegin(window, at, limit - position) && isGood(position, fits);
+                boolean isFound = mayBegin(window, at, limit - position) && beginsAt.test(position);
                 if (isFound) return position;
             }
             if (last < 0) return NOWHERE;

@@ -10,6 +10,7 @@ public final class Health {
     private int revision;
     private int repairs;
     private Damage damage;
+    private String loadFailure;
 
     Health(Log log) {
         this.log = log;
@@ -119,5 +120,14 @@ public final class Health {
     /// How often corrupt bytes were replaced or cut off since the log was opened.
     public int repairs() {
         return repairs;
+    }
+
+    /// Why the coordinator that lives on this log cannot read it; null if nothing keeps it from that.
+    public String loadFailure() {
+        return loadFailure;
+    }
+
+    public void loadFailure(String why) {
+        loadFailure = why;
     }
 }

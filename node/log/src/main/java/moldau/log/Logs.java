@@ -89,6 +89,12 @@ public final class Logs {
         return new Opening(bench, partition, settings, hints).run();
     }
 
+    /// As above, for a partition without other replicas. Corruption below the recovery point then costs only the
+    /// corrupt batches. A replicated log is truncated there instead, and fetches the rest again.
+    public Log openOnlyCopy(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
+        return new Opening(bench, partition, settings, hints).asOnlyCopy().run();
+    }
+
     /// Opens a log whose batches below `flushedEnd` cannot have been torn by a crash.
     ///
     /// @throws moldau.base.fault.DiskFault of kind ROTTEN where a recovery would cut any of them off

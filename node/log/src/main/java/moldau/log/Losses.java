@@ -1,8 +1,8 @@
 package moldau.log;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
 
@@ -11,39 +11,76 @@ public final class Losses {
     private static final int NOTES_MAX = 20;
 
     private final Log log;
-    private final List<Gap> gaps = new ArrayList<>(0);
+    /// By their end offsets.
+    private final TreeMap<Long, Gap> gaps = new TreeMap<>();
+    private final List<Range> lost = new ArrayList<>(0);
     private final List<String> notes = new ArrayList<>(0);
     private boolean hasLostEnd;
+    /// The high watermark from before the opening, as long as the log is shorter than that; else 0.
+    private long formerEnd;
     private boolean needsReopening;
+    private boolean waitsForRoom;
+    private boolean hasBlockedConsumer;
+    private boolean hasFailedRead;
+
+    /// Records that are gone for good.
+    public record Range(long offset, long endOffset, String cause) {}
 
     Losses(Log log) {
         this.log = log;
     }
 
     void add(Gap gap) {
-        gaps.add(gap);
-        gaps.sort(Comparator.comparingLong(Gap::endOffset));
+        gaps.put(gap.endOffset(), gap);
     }
 
     /// @return null if no segment lacks batches
     public Gap firstGap() {
-        while (!gaps.isEmpty() && !gaps.getFirst().isOpen()) gaps.removeFirst();
-        return gaps.isEmpty() ? null : gaps.getFirst();
+        while (!gaps.isEmpty() && !gaps.firstEntry().getValue().isOpen()) gaps.pollFirstEntry();
+        if (!gaps.isEmpty()) return gaps.firstEntry().getValue();
+        hasBlockedConsumer = false;
+        hasFailedRead = false;
+        return null;
     }
 
     /// @return null if the offset is in no gap
     public Gap gapAt(long offset) {
+        return gapEndingAfter(offset) instanceof Gap gap && gap.holds(offset) ? gap : null;
+    }
+
+    private Gap gapEndingAfter(long offset) {
         if (gaps.isEmpty()) return null;
-        return gaps.stream().filter(each -> each.isOpen() && each.holds(offset)).findFirst().orElse(null);
+        for (Gap each : gaps.tailMap(offset, false).values()) if (each.isOpen()) return each;
+        return null;
+    }
+
+    /// The first offset from `offset` on that is in no gap, however many segments are missing in a row.
+    public long resumesAt(long offset) {
+        long next = offset;
+        while (gapAt(next) instanceof Gap gap) next = gap.endOffset();
+        return next;
+    }
+
+    /// The room that filling all gaps would take, as far as the seals tell.
+    public long missingBytes() {
+        return gaps.values().stream().filter(Gap::isOpen).mapToLong(Gap::missingBytes).sum();
+    }
+
+    /// The number of offsets in all gaps.
+    public long missingOffsets() {
+        return gaps.values().stream().filter(Gap::isOpen).mapToLong(each -> each.endOffset() - each.offset()).sum();
+    }
+
+    /// The disk that the gaps would be filled on.
+    public Disk disk() {
+        return log.bench().disk;
     }
 
     /// @throws DiskFault of kind ROTTEN if an offset of `[from, to)` is missing
     void requireComplete(long from, long to) {
-        if (gaps.isEmpty()) return;
-        for (Gap each : gaps) {
-            if (each.isOpen() && each.offset() < to && from < each.endOffset()) {
-                throw new DiskFault(DiskFault.Kind.ROTTEN, each + " are missing", null);
-            }
+        if (gapEndingAfter(from) instanceof Gap gap && gap.offset() < to) {
+            hasFailedRead = true;
+            throw new DiskFault(DiskFault.Kind.ROTTEN, gap + " are missing", null);
         }
     }
 
@@ -54,10 +91,38 @@ public final class Losses {
             || log.purges().endOffset() > log.startOffset());
     }
 
-    /// Compares the log's end with the one that it had at a clean shutdown.
-    public void expectEnd(long endOffset) {
-        hasLostEnd = log.endOffset() < endOffset;
-        if (hasLostEnd) note("it ends at offset " + log.endOffset() + ", and ended at " + endOffset + " at shutdown");
+    /// Whether the repair of the gaps is put off, because it would take too much of the disk.
+    public boolean waitsForRoom() {
+        return waitsForRoom;
+    }
+
+    public void waitsForRoom(boolean waits) {
+        waitsForRoom = waits;
+    }
+
+    /// A consumer's fetch has failed.
+    public void consumerFailedAt(long offset) {
+        hasBlockedConsumer |= gapAt(offset) != null;
+    }
+
+    /// Whether readers wait for the gaps. Few read from a follower, and a leader that has no room for old segments may
+    /// never be asked for them.
+    public boolean blocksReaders(boolean isLeader) {
+        return isLeader ? !waitsForRoom || hasFailedRead : hasBlockedConsumer;
+    }
+
+    /// Compares the log's end with what the checkpoints say about it.
+    public void compareEnd(OpeningHints hints) {
+        boolean lacksFlushed = log.endOffset() < hints.recoveryPoint();
+        hasLostEnd = hints.clean() && lacksFlushed;
+        formerEnd = log.endOffset() < hints.highWatermark() ? hints.highWatermark() : 0;
+        if (lacksFlushed) note("it ends at offset " + log.endOffset() + ", and ended at " + hints.recoveryPoint());
+    }
+
+    /// The replica becomes the leader, so committed records that it has not got back by now are lost.
+    public void leads() {
+        lost(log.endOffset(), formerEnd, "they were not on this disk, and new records get their offsets");
+        formerEnd = 0;
     }
 
     /// Whether the log was shorter at its opening than the controller has reason to believe.
@@ -65,29 +130,43 @@ public final class Losses {
         return hasLostEnd;
     }
 
-    /// Looks for a closed segment that was deleted, or a transaction index that was found corrupt, while the log was
-    /// open.
-    ///
-    /// @return as [#needsReopening]
-    public boolean checkFiles(DiskFault.Kind symptom) {
-        Disk disk = log.bench().disk;
-        try {
-            for (int i = 0; i < log.segments.count() && !needsReopening; i++) {
-                Segment segment = log.segments.get(i);
-                needsReopening = segment.txnIndex != null && segment.txnIndex.isCorrupt()
-                    || symptom == DiskFault.Kind.MISSING && !disk.exists(segment.log.path)
-                        && disk.exists(log.segments.active().log.path);
-            }
-        } catch (DiskFault _) {
-            // It is the disk that has failed, and not one file.
-            return false;
+    /// Looks for a transaction index that was found corrupt while the log was open.
+    public void checkIndexes() {
+        for (int i = 0; i < log.segments.count() && !needsReopening; i++) {
+            needsReopening = log.segments.get(i).txnIndex instanceof TxnIndex index && index.isCorrupt();
         }
+    }
+
+    /// A job has not found the file of the segment at `base`. That is a loss unless the log itself has removed it.
+    public void missed(long base) {
+        int i = log.segments.floor(base);
+        if (i >= 0 && log.segments.get(i).baseOffset == base) needsReopening = true;
+    }
+
+    /// Whether the file with the newest records is still there.
+    public boolean hasActiveSegment() {
+        return disk().exists(log.segments.active().log.path);
+    }
+
+    /// Whether something was found that an [Opening] repairs.
+    public boolean needsReopening() {
         return needsReopening;
     }
 
-    /// Whether [#checkFiles] has found something that an [Opening] repairs.
-    public boolean needsReopening() {
-        return needsReopening;
+    /// Notes for the operator that the records of `[from, to)` are gone for good.
+    public void lost(long from, long to, String cause) {
+        if (from >= to) return;
+        boolean continues = !lost.isEmpty() && lost.getLast().endOffset == from && lost.getLast().cause.equals(cause);
+        lost.add(new Range(continues ? lost.removeLast().offset : from, to, cause));
+    }
+
+    /// Returns what was lost since the last call.
+    public List<Range> takeLost() {
+        if (log.endOffset() >= formerEnd) formerEnd = 0;
+        if (lost.isEmpty()) return List.of();
+        List<Range> taken = List.copyOf(lost);
+        lost.clear();
+        return taken;
     }
 
     void note(String finding) {

@@ -16,7 +16,8 @@ import moldau.wire.batch.Batch;
 /// 1. Leftovers go: `.deleted`, `.cleaned`, `.tmp`. A compaction that was cut off is finished or undone ([Swaps]).
 /// 2. After an unclean stop each batch is read from the segment of the recovery point on. Its size and checksum must be
 ///    right, its offsets and epoch no lower than those before. At the first that is wrong the log ends; what follows is
-///    set aside in a `.log.cut`. Indexes and epochs of what was read are made anew.
+///    set aside in a `.log.cut`. Indexes and epochs of what was read are made anew. What follows the recovery point is
+///    read from the disk, and not from the page cache. Before it, an only copy loses just the bad batches ([Excision]).
 /// 3. After a clean stop only the end of the last segment is looked at. If there is no good batch, the segment is
 ///    treated as after an unclean stop.
 /// 4. Producers come from the newest snapshot that can be trusted, and from the batches behind it.
@@ -54,6 +55,7 @@ final class Opening {
     private long recoveryPoint;
     private long endOffset;
     private long uncutEnd;
+    private boolean isOnlyCopy;
     /// Of the newest batch accepted by a recovery.
     private int lastEpoch = -1;
     /// What a recovery read bears traces of compaction.
@@ -91,6 +93,12 @@ final class Opening {
         return this;
     }
 
+    /// As [Logs#openOnlyCopy].
+    Opening asOnlyCopy() {
+        isOnlyCopy = true;
+        return this;
+    }
+
     Log run() {
         if (!disk.isDirectory(directory)) {
             throw new DiskFault(DiskFault.Kind.MISSING, "no log at " + directory, null);
@@ -119,13 +127,14 @@ final class Opening {
         epochs.truncateStart(settings.tiering().isOn() ? deletedBefore : start);
         log.opened(topicId(), start, endOffset, asFound(clean));
         log.compaction.opened(names, hints.cleanEnd());
+        if (!hints.clean() && hints.recoveryPoint() <= 0) PartitionMetadata.writeAgain(disk, directory);
         openProducers();
         snapshots.prune(disk, segments);
         // A corrupt one is deleted here, so that LogTier.lacksPast tells.
         if (settings.tiering().isOn()) producersOf(0);
         seals.sealAll();
         log.purges().opened(names, hints.cleanEnd());
-        if (hints.clean()) log.losses().expectEnd(hints.recoveryPoint());
+        log.losses().compareEnd(hints);
         log.recovered(new Recovered(clean, scannedBytes, cutBytes, droppedSegments));
         log.checkInvariants();
         log.closeFiles(bench);
@@ -181,19 +190,33 @@ final class Opening {
         for (int i = 0; i < segments.count() - 1; i++) {
             Segment segment = segments.get(i);
             if (!segment.isLost()) continue;
-            long intactEnd = rebuild(i);
+            long intactEnd = keepIntactBatches(i);
             long end = segments.get(i + 1).baseOffset;
-            bench.writing(segment.log).truncate(segment.size(bench));
-            bench.writing(segment.log).sync();
             if (intactEnd < end) log.losses().add(new Gap(log, segment, intactEnd, end));
             else segment.seal(bench, end);
         }
+    }
+
+    /// @return the offset after them
+    private long keepIntactBatches(int i) {
+        Segment segment = segments.get(i);
+        // Thousands of segments may have been deleted, so an empty one must cost no fsync.
+        if (segment.size(bench) == 0) {
+            segment.beginRebuild(bench);
+            return segment.baseOffset;
+        }
+        bench.reading(segment.log).evict(0);
+        long intactEnd = rebuild(i);
+        bench.writing(segment.log).truncate(segment.size(bench));
+        bench.writing(segment.log).sync();
+        return intactEnd;
     }
 
     /// Rebuilds the indexes of a closed segment. If a corrupt batch stops that, the rest of the segment becomes a gap,
     /// because nothing says which of its transactions were aborted.
     private void reindex(int i) {
         Segment segment = segments.get(i);
+        if (segment.isLost()) return;
         int size = segment.size(bench);
         long intactEnd = rebuild(i);
         long end = segments.get(i + 1).baseOffset;
@@ -373,12 +396,17 @@ final class Opening {
         // that exists is durable, and a tiered log that needs a missing one has a flush write it.
         if (segment.baseOffset != producersAsOf) snapshots.write(disk, segment.baseOffset, producers);
         segment.beginRebuild(bench);
-        BatchScan scan = bench.scan.over(
-            bench.reading(segment.log), 0, size, bench.scan.windowBytesMax());
         endOffset = Math.max(endOffset, segment.baseOffset);
-        do {
-            while (scan.next() && accept(segment, scan)) endOffset = scan.batch().nextOffset();
-        } while (segment.size(bench) < size && blank(segment, size));
+        acceptUpTo(hints.recoveryPoint(), segment, size);
+        while (segment.size(bench) < size && excise(i, size)) {
+            size = (int) bench.reading(segment.log).size();
+            acceptUpTo(hints.recoveryPoint(), segment, size);
+        }
+        if (segment.size(bench) < size) {
+            // The process may have ended because an fsync of these batches failed.
+            bench.reading(segment.log).evict(segment.size(bench));
+            acceptUpTo(Long.MAX_VALUE, segment, size);
+        }
         int good = segment.size(bench);
         boolean last = i == segments.count() - 1;
         scannedBytes += size;
@@ -386,6 +414,36 @@ final class Opening {
         if (!last && (good == size || isBeforeStart(i + 1))) segment.close(bench);
         else segment.store(bench);
         return good == size;
+    }
+
+    /// Goes on reading a segment whose file has `size` bytes, up to `offset` or the first wrong batch.
+    private void acceptUpTo(long offset, Segment segment, int size) {
+        BatchScan scan = bench.scan.over(
+            bench.reading(segment.log), segment.size(bench), size, bench.scan.windowBytesMax());
+        do {
+            while (endOffset < offset && scan.next() && accept(segment, scan)) endOffset = scan.batch().nextOffset();
+        } while (endOffset < offset && segment.size(bench) < size && blank(segment, size));
+    }
+
+    /// No crash tears what was flushed. So corruption below the recovery point says nothing against the later batches,
+    /// and a log that no other replica can complete keeps them.
+    ///
+    /// @return whether the corrupt bytes at which the scan of segment `i` has stopped were removed
+    private boolean excise(int i, int size) {
+        if (!isOnlyCopy || endOffset >= hints.recoveryPoint()) return false;
+        Segment segment = segments.get(i);
+        long[] resumesAt = {segments.endOf(i, Long.MAX_VALUE)};
+        int good = new GoodAgain(bench.reading(segment.log), size).nextIntact(segment.size(bench), batch -> {
+            boolean fits = batch.baseOffset() > endOffset && batch.baseOffset() <= hints.recoveryPoint()
+                && follows(segment, batch, endOffset) && batch.leaderEpoch() >= lastEpoch;
+            if (fits) resumesAt[0] = batch.baseOffset();
+            return fits;
+        });
+        if (resumesAt[0] > hints.recoveryPoint()) return false;
+        new Excision(bench, segment).remove(segment.size(bench), good == GoodAgain.NOWHERE ? size : good, size);
+        if (good == GoodAgain.NOWHERE) segment.seal(bench, resumesAt[0]);
+        log.losses().lost(endOffset, resumesAt[0], "they were corrupt, and it has no other replica");
+        return true;
     }
 
     /// Bytes that are no batch, and of which all records were deleted, end no log: where they reach no further

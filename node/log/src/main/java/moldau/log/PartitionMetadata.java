@@ -1,7 +1,10 @@
 package moldau.log;
 
+import java.nio.ByteBuffer;
 import java.util.List;
+import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 
@@ -48,6 +51,17 @@ final class PartitionMetadata {
             return id;
         } catch (IllegalArgumentException bad) {
             throw new Malformed(FILE + ": " + bad.getMessage());
+        }
+    }
+
+    /// Overwrites the file with its own bytes. If an fsync of it has failed, the next one would write nothing.
+    static void writeAgain(Disk disk, Path directory) {
+        if (!(SmallFile.bytes(disk, path(directory)) instanceof ByteBuffer bytes)) return;
+        try (Disk.File file = disk.open(path(directory), Disk.Mode.WRITE)) {
+            file.write(0, bytes);
+        } catch (DiskFault fault) {
+            // A copy-on-write file system needs room even for this, and the log must open so that retention can run.
+            if (fault.kind() != DiskFault.Kind.FULL) throw fault;
         }
     }
 }

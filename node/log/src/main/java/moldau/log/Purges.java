@@ -9,7 +9,8 @@ import moldau.wire.batch.Batches;
 /// How far compaction has removed tombstones and transaction markers from a log. On the log's loop.
 ///
 /// A copy that ends below [#endOffset] may hold a value whose tombstone it will never get, or a transaction whose
-/// marker it will never get. It may go on only if it began empty, and the [#count] has not changed since.
+/// marker it will never get. It may go on only if it began empty, and the [#count] has not changed since, or if
+/// its sources had already removed those values ([#hasCopiedOnlyCleanBelow]).
 public final class Purges {
     /// As with a [Seal], the suffix makes a broker delete the file if it would not keep it up to date.
     static final OffsetInName FILE = new OffsetInName("moldau-purged-", SegmentFiles.DELETED);
@@ -18,6 +19,8 @@ public final class Purges {
     private long endOffset;
     private long stored = OffsetInName.NONE;
     private int count;
+    /// The lowest [Log#cleanEnd] among the sources of all batches; -1 unless the log was empty since it was opened.
+    private long sourcesCleanEnd = -1;
 
     Purges(Log log) {
         this.log = log;
@@ -44,6 +47,17 @@ public final class Purges {
     /// Whether this log holds anything whose tombstone or marker may be gone from a log with that [#endOffset].
     public boolean mayHaveMissed(long sourceEndOffset) {
         return log.endOffset() < sourceEndOffset && (log.sizeBytes() > 0 || log.producers().transactions.count() > 0);
+    }
+
+    /// This log is about to get batches from one that is compacted up to `sourceCleanEnd`, or -1 if that is unknown.
+    public void copies(long sourceCleanEnd) {
+        boolean isEmpty = log.earliestOffset() == log.endOffset();
+        sourcesCleanEnd = isEmpty ? sourceCleanEnd : Math.min(sourcesCleanEnd, sourceCleanEnd);
+    }
+
+    /// Whether no tombstone or marker below `offset` can concern a record here, so that a copy may change its source.
+    public boolean hasCopiedOnlyCleanBelow(long offset) {
+        return offset <= sourcesCleanEnd && log.producers().transactions.count() == 0;
     }
 
     /// This log is about to get batches from one with that [#endOffset].
@@ -79,6 +93,7 @@ public final class Purges {
     /// Caps [#endOffset] at the log's end. After a truncation, or the election of an unfinished copy, later offsets get
     /// other records.
     public void limitToLogEnd() {
+        sourcesCleanEnd = -1;
         if (endOffset > log.endOffset() && !store(log.endOffset())) endOffset = log.endOffset();
     }
 

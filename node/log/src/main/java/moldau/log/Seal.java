@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param end the base offset of the next segment; `base` for the active segment, whose size is not noted
 /// @param bytes the size of the `.log` file, or [#LOST]
-/// @param abortsChecksum as [TxnIndex#checksum]
+/// @param abortsChecksum as [TxnIndex#checksum]; a lost segment has its [#fullBytes] here
 /// @param maxTimestampMs the largest timestamp in the segment; -1 if it has none, or it was not known
 record Seal(long base, long end, int bytes, long abortsChecksum, long maxTimestampMs) {
     /// In place of the size, for a segment that is known to lack batches.
@@ -42,6 +42,11 @@ record Seal(long base, long end, int bytes, long abortsChecksum, long maxTimesta
 
     boolean isOfClosedSegment() {
         return end > base;
+    }
+
+    /// The size that the segment had when it was closed; 0 if that is not known.
+    long fullBytes() {
+        return bytes == LOST ? abortsChecksum : bytes;
     }
 
     String name() {

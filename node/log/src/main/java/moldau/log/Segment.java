@@ -196,6 +196,7 @@ final class Segment {
 
     /// When it was written last, for retention: its largest timestamp or else the file's time.
     long newestMs(Workbench bench) {
+        if (isLost() && seal.maxTimestampMs() >= 0) return seal.maxTimestampMs();
         long timestamp = maxTimestamp(bench);
         if (timestamp < 0 && modifiedMs == UNKNOWN_TIME) modifiedMs = bench.reading(log).modifiedWallMs();
         return timestamp >= 0 ? timestamp : modifiedMs;
@@ -328,7 +329,8 @@ final class Segment {
     }
 
     void markLost(Workbench bench, long end) {
-        replaceSeal(bench, new Seal(baseOffset, end, Seal.LOST, 0, -1));
+        replaceSeal(bench, seal == null ? new Seal(baseOffset, end, Seal.LOST, 0, -1)
+            : new Seal(baseOffset, end, Seal.LOST, seal.fullBytes(), seal.maxTimestampMs()));
     }
 
     /// Whether it lacks batches that it once had.
@@ -436,6 +438,10 @@ final class Segment {
     }
 
     void write(Workbench bench, int position, ByteBuffer[] gathered, int count) {
+        // Opening a deleted file for writing would create it again, with zeros in place of its batches.
+        if (position > 0 && (log.file == null || !log.writable) && !bench.disk.exists(log.path)) {
+            throw new DiskFault(DiskFault.Kind.MISSING, log.path + " does not exist", null);
+        }
         Disk.File file = bench.writing(log);
         if (count == 1) file.write(position, gathered[0]);
         else file.write(position, gathered, count);

@@ -15,6 +15,7 @@ import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -227,6 +228,48 @@ final class CorruptFilesTest {
         assertTrue(log.health().mend(mend));
         compact();
         assertEquals(List.of("3"), Written.values(log));
+    }
+
+    @Test
+    void corruptionBelowTheRecoveryPointCostsTheOnlyCopyJustThoseBatches() {
+        for (int i = 0; i < 10; i++) Written.append(log, "" + i);
+        int batchBytes = size(SegmentFiles.LOG) / 10;
+        for (int i : List.of(1, 4, 8)) overwrite(SegmentFiles.LOG, i * batchBytes, ByteBuffer.allocate(30));
+        for (List<Long> reported : List.of(List.of(1L, 4L), List.<Long>of())) {
+            var bench = new Workbench(disk, 8);
+            log = new Logs(disk).openOnlyCopy(bench, new OpeningHints(false, 7, 0, 7, NOW), log.partition(), LARGE);
+            log.use(bench);
+            assertEquals(List.of("0", "2", "3", "5", "6", "7"), Written.values(log));
+            assertEquals(reported, log.losses().takeLost().stream().map(Losses.Range::offset).toList());
+        }
+        assertEquals(2 * batchBytes, size(".log.corrupt"));
+    }
+
+    @Test
+    void aRecoveryDoesNotBelievePagesThatAFailedFsyncLeftInTheCache() {
+        Written.append(log, "flushed");
+        log.flush().run();
+        Written.append(log, "only cached");
+        disk.ills().failsSync(each -> each.name().endsWith(SegmentFiles.LOG));
+        assertThrows(DiskFault.class, log.flush()::run);
+        disk.ills().heal();
+        log = Written.reopened(disk, LARGE, new OpeningHints(false, 1, 0, 1, NOW));
+        assertEquals(List.of("flushed"), Written.values(log));
+    }
+
+    @Test
+    void aReaderReachesTheEndOfALogWhoseLastRecordsWereGivenUp() {
+        for (int i = 0; i < 2; i++) {
+            Written.append(log, "" + i);
+            closeSegment();
+        }
+        disk.delete(SegmentFiles.path(log.directory(), 1, SegmentFiles.LOG));
+        restart(LARGE, true);
+        log.losses().firstGap().skipTo(2);
+        log.losses().firstGap().close();
+        Batches batches = new Batches().over(Written.bytes(log.read(1, 100, true, 2)));
+        assertTrue(batches.next());
+        assertEquals(2, batches.batch().nextOffset());
     }
 
     @Test

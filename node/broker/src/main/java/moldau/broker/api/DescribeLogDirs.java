@@ -20,6 +20,7 @@ import moldau.broker.partition.Shards;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.StrayLogs;
 import moldau.log.Log;
+import moldau.log.Losses;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -48,7 +49,7 @@ final class DescribeLogDirs implements Handler {
     /// @param remoteBytes what a leader has only in remote storage
     private record Size(String topic, int partition, long bytes, long lag, boolean isFuture, long remoteBytes) {}
 
-    private record Found(Map<LogDir, List<Size>> sizes) {}
+    private record Found(Map<LogDir, List<Size>> sizes, List<DescribeLogDirsResponse.Damage> damaged) {}
 
     @Override
     public void handle(Request request, Responder responder) {
@@ -57,13 +58,14 @@ final class DescribeLogDirs implements Handler {
         var gather = new Gather<Found>(request, all -> {
             var results = new ArrayList<DescribeLogDirsResponse.LogDir>(dirs.all().size());
             for (LogDir each : dirs.all()) results.add(result(each, all, body, request.version()));
-            responder.send(DescribeLogDirsResponse.DEFAULT.withResults(results)::write);
+            var damaged = all.stream().flatMap(each -> each.damaged.stream()).toList();
+            responder.send(DescribeLogDirsResponse.DEFAULT.withResults(results).withDamagedLogs(damaged)::write);
         });
         for (int i = 0; i < shards.count(); i++) {
             Shard shard = shards.at(i);
             var slot = gather.slot();
-            shard.run(request.task(() -> slot.put(new Found(sizes(shard, wanted)))),
-                    () -> slot.put(new Found(Map.of())));
+            shard.run(request.task(() -> slot.put(new Found(sizes(shard, wanted), damaged(shard, body)))),
+                    () -> slot.put(new Found(Map.of(), List.of())));
         }
         gather.allAsked();
     }
@@ -85,15 +87,38 @@ final class DescribeLogDirs implements Handler {
             int index = each.name().partition();
             boolean asked = wanted == null || wanted.getOrDefault(topic, Set.of()).contains(index);
             if (!asked || each.isGone()) continue;
-            sizes.computeIfAbsent(each.directory(), _ -> new ArrayList<>())
-                    .add(new Size(topic, index, each.log().sizeBytes(), 0, false,
-                            each.isLeader() ? each.tier().remoteOnlyBytes() : 0));
-            Log copy = each.copy();
-            if (copy == null) continue;
-            sizes.computeIfAbsent(each.copyDirectory(), _ -> new ArrayList<>()).add(new Size(topic, index,
-                    copy.sizeBytes(), each.log().endOffset() - copy.endOffset(), true, 0));
+            try {
+                addSizes(each, sizes);
+            } catch (DiskFault fault) {
+                shard.broken(each, fault);
+            }
         }
         return sizes;
+    }
+
+    private static void addSizes(Partition partition, Map<LogDir, List<Size>> sizes) {
+        String topic = partition.name().topic();
+        int index = partition.name().partition();
+        sizes.computeIfAbsent(partition.directory(), _ -> new ArrayList<>())
+                .add(new Size(topic, index, partition.log().sizeBytes(), 0, false,
+                        partition.isLeader() ? partition.tier().remoteOnlyBytes() : 0));
+        Log copy = partition.copy();
+        if (copy == null) return;
+        sizes.computeIfAbsent(partition.copyDirectory(), _ -> new ArrayList<>()).add(new Size(topic, index,
+                copy.sizeBytes(), partition.log().endOffset() - copy.endOffset(), true, 0));
+    }
+
+    private static List<DescribeLogDirsResponse.Damage> damaged(Shard shard, DescribeLogDirsRequest asked) {
+        if (!asked.includeDamage()) return List.of();
+        var found = new ArrayList<DescribeLogDirsResponse.Damage>();
+        for (Partition each : shard.partitions()) {
+            Losses losses = each.log().losses();
+            String loadFailure = each.log().health().loadFailure();
+            if (each.isGone() || losses.firstGap() == null && loadFailure == null) continue;
+            found.add(new DescribeLogDirsResponse.Damage(each.name().toString(), losses.missingOffsets(),
+                    losses.blocksReaders(each.isLeader()), loadFailure));
+        }
+        return found;
     }
 
     private DescribeLogDirsResponse.LogDir result(

@@ -86,6 +86,11 @@ public final class ReplicationSettings {
     static final String RACK_AWARE =
             "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
+    public static final Setting<Long> MOLDAU_REPAIR_WAIT_MS =
+            TABLE.add(ofLong("moldau.repair.wait.ms", 86_400_000).atLeast(0).clusterWide().internal()
+                    .note("How long a replica that has lost segments waits for brokers that do not answer, or for"
+                            + " disk space, before it gives up the records."));
+
     private ReplicationSettings() {}
 
     /// Whether consumers are sent to the replica in their rack (KIP-392).

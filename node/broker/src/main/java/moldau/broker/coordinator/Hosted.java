@@ -79,7 +79,7 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
         return runtime.isActive();
     }
 
-    /// Whether the partition could not be loaded.
+    /// Whether the partition could not be loaded so far.
     boolean hasFailed() {
         return hasFailed;
     }
@@ -117,12 +117,15 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
         if (ended) return;
         if (failure != null) {
             if (!(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
+            // The repair of a gap reports it, and usually ends within seconds.
+            if (!hasFailed && partition.log().losses().firstGap() == null) complaints.cannotLoad(partition, failure);
             hasFailed = true;
-            complaints.cannotLoad(partition, failure);
-            runtime.fail(Refusal.NOT_LEADER);
+            partition.log().health().loadFailure(failure.getMessage());
             loadWaiters.release();
             return;
         }
+        hasFailed = false;
+        partition.log().health().loadFailure(null);
         afterLoad.run();
         runtime.activate(partition.log().endOffset(), shard.clock().nowMs());
         committed(partition.log().highWatermark());
@@ -200,6 +203,8 @@ final class Hosted<R, M extends Machine<R>> implements Guard {
     void end() {
         if (ended) return;
         ended = true;
+        loading.stop();
+        partition.log().health().loadFailure(null);
         if (timer != null) timer.cancel();
         partition.commitListener(null);
         runtime.fail(Refusal.NOT_LEADER);

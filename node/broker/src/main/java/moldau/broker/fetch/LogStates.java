@@ -1,6 +1,5 @@
 package moldau.broker.fetch;
 
-import moldau.log.Gap;
 import moldau.log.Log;
 import moldau.wire.message.FetchResponse;
 
@@ -20,7 +19,7 @@ public final class LogStates {
         if (replica == COPYING_CONSUMER) return ofCompaction(log);
         if (replica < 0 && replica != INSPECTING_REPLICA) return null;
         long resumesAt = fetchOffset >= 0 && fetchOffset < log.earliestOffset() ? log.earliestOffset() : 0;
-        if (log.losses().gapAt(fetchOffset) instanceof Gap gap) resumesAt = gap.endOffset();
+        if (log.losses().gapAt(fetchOffset) != null) resumesAt = log.losses().resumesAt(fetchOffset);
         boolean hasGap = log.losses().firstGap() != null;
         long purgedEnd = log.purges().endOffset();
         // Remote compaction may have removed any tombstone or marker. Followers are never served from remote storage.

@@ -125,6 +125,8 @@ final class Lookup {
             asked.preferredReplica = terms.reader().nearby().replica(shard, partition, asked);
             if (asked.preferredReplica >= 0) return;
         }
+        // A repair asks whether the records are here now.
+        asked.isUrgent |= terms.follower() == LogStates.INSPECTING_REPLICA && asked.fetchOffset >= upTo;
         if (asked.fetchOffset >= upTo || terms.isOverQuota()) return;
         if (isRemote) {
             readRemote(partition, asked, Math.min(asked.bytesMax, bytesLeft), first, terms.committedOnly());

@@ -155,6 +155,7 @@ final class Part {
     }
 
     private short failed(Partition partition, long offset, DiskFault fault) {
+        if (reading.terms().follower() == -1) partition.log().losses().consumerFailedAt(offset);
         shard.broken(partition, fault);
         if (fault.kind() == DiskFault.Kind.ROTTEN) return shard.scrubbing().suspect(partition, offset);
         return Errors.KAFKA_STORAGE_ERROR;

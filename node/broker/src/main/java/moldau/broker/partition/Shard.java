@@ -66,6 +66,11 @@ public final class Shard {
         /// As [Shard#reopen].
         boolean reopen(Partition partition, String why);
 
+        /// One of the partition's files is gone. The replica is opened again, and nothing gathered for it is written.
+        ///
+        /// @return false if its whole log directory has to go offline
+        boolean lostFile(Partition partition, String why);
+
         /// Whether the replica is dropped, and not open again yet.
         boolean has(Uuid topicId, int index);
     }
@@ -398,17 +403,19 @@ public final class Shard {
         }
     }
 
-    /// The partition's directory failed: it goes offline with all that is in it; or its log is rotten, which is
-    /// no fault of others. Anything but a `DiskFault` is a bug, and drops the partition.
+    /// The partition's directory failed: it goes offline with all that is in it; or its log is rotten or lacks a
+    /// file, which is no fault of others. Anything but a `DiskFault` is a bug, and drops the partition.
     public void broken(Partition partition, Throwable failure) {
         if (!(failure instanceof DiskFault fault)) drop(partition, Containment.Part.PARTITION, failure);
-        else if (isOfOneLog(partition, fault.kind())) scrubbing.noticed(partition, fault);
-        else broken(partition.directory(), fault);
+        else if (fault.kind() == DiskFault.Kind.ROTTEN) corrupt(partition, fault);
+        else if (fault.kind() != DiskFault.Kind.MISSING || !drops.lostFile(partition, fault.getMessage())) {
+            broken(partition.directory(), fault);
+        }
     }
 
-    private static boolean isOfOneLog(Partition partition, DiskFault.Kind kind) {
-        boolean mayBeOneFile = kind == DiskFault.Kind.ROTTEN || kind == DiskFault.Kind.MISSING;
-        return mayBeOneFile && partition.log().losses().checkFiles(kind) || kind == DiskFault.Kind.ROTTEN;
+    private void corrupt(Partition partition, DiskFault fault) {
+        partition.log().losses().checkIndexes();
+        scrubbing.noticed(partition, fault);
     }
 
     /// Takes a replica out of the ISR, and then recovers its log as after a crash.

@@ -62,7 +62,7 @@ final class FreshCopy {
         String why = defect;
         defect = null;
         boolean mayBeElected = image.complete().has(self) && !Directories.LOST.equals(image.directory(self));
-        if (mayBeElected || row.logState().hasGap()) return Verdict.GO_ON;
+        if (mayBeElected || row.logState().hasGap() || partition.log().losses().waitsForRoom()) return Verdict.GO_ON;
         return discard(0, why);
     }
 
@@ -70,8 +70,10 @@ final class FreshCopy {
     Verdict fetched(FetchResponse.Partition row, int self) {
         FetchResponse.LogState leader = row.logState();
         Purges own = partition.log().purges();
-        if (leader.purges() == leaderPurges || !own.mayHaveMissed(leader.purgedEnd())) {
+        if (leader.purges() == leaderPurges || !own.mayHaveMissed(leader.purgedEnd())
+                || own.hasCopiedOnlyCleanBelow(leader.purgedEnd())) {
             leaderPurges = leader.purges();
+            if (ReplicaReader.hasRecords(row)) own.copies(leader.cleanEnd());
             boolean isNoted = own.inherit(leader.purgedEnd())
                     && (!ReplicaReader.hasRecords(row) || reportsPurges() || own.inheritMissingOffsets(row.records()));
             return isNoted ? Verdict.GO_ON : new Verdict.Wait("the disk is full");

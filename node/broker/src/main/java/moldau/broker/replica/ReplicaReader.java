@@ -53,12 +53,17 @@ final class ReplicaReader {
 
     /// @param then gets the partition's part of the response, which is valid during the call
     void read(int broker, Partition partition, long offset, Consumer<FetchResponse.Partition> then) {
+        read(broker, partition, offset, PORTION_BYTES, then);
+    }
+
+    /// As above, for at most `bytesMax` or one batch.
+    void read(int broker, Partition partition, long offset, int bytesMax, Consumer<FetchResponse.Partition> then) {
         Endpoint at = all.endpoint(broker);
         if (at == null) {
             then.accept(failure(Errors.BROKER_NOT_AVAILABLE));
             return;
         }
-        peers.at(at).ask(request(partition, offset), new Link.Reply() {
+        peers.at(at).ask(request(partition, offset, Math.min(bytesMax, portion.bytes())), new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 portion.arrived();
@@ -83,14 +88,14 @@ final class ReplicaReader {
         return FetchResponse.Partition.DEFAULT.withErrorCode(error);
     }
 
-    private FetchRequest request(Partition partition, long offset) {
+    private FetchRequest request(Partition partition, long offset, int bytes) {
         var row = FetchRequest.Partition.DEFAULT
                 .withPartition(partition.name().partition())
                 .withFetchOffset(offset)
-                .withPartitionMaxBytes(portion.bytes());
+                .withPartitionMaxBytes(bytes);
         return FetchRequest.DEFAULT
                 .withReplicaState(new FetchRequest.ReplicaState(LogStates.INSPECTING_REPLICA, -1))
-                .withMaxWaitMs(WAIT_MS).withMinBytes(1).withMaxBytes(portion.bytes())
+                .withMaxWaitMs(WAIT_MS).withMinBytes(1).withMaxBytes(bytes)
                 .withTopics(List.of(FetchRequest.Topic.DEFAULT
                         .withTopic(partition.name().topic()).withTopicId(partition.topicId())
                         .withPartitions(List.of(row))));

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.fault.DiskFault;
 import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.Logs;
@@ -92,10 +93,20 @@ public record DataDirectory(
         unopened.add(name);
     }
 
-    /// The end offset of a log that was here at the clean shutdown, and was gone at the start; else 0.
-    long endOfVanished(TopicPartition name) {
-        long end = inventory.recoveryPoints().getOrDefault(name, 0L);
-        return end > 0 && inventory.isClean() && !noted.isForgotten(name) && !inventory.live().contains(name) ? end : 0;
+    /// Whether the directory itself is still there, so that a missing file of that log concerns no other.
+    boolean isMounted(TopicPartition name) {
+        try {
+            return disk.exists(LogName.live(name)) || disk.exists(new Path("meta.properties"));
+        } catch (DiskFault _) {
+            return false;
+        }
+    }
+
+    /// What the checkpoints say about a log that was gone at the start; null if there was no such log.
+    OpeningHints hintsOfVanished(TopicPartition name, long nowMs) {
+        boolean wasHere = inventory.recoveryPoints().containsKey(name) || inventory.highWatermarks().containsKey(name);
+        boolean hasVanished = wasHere && !noted.isForgotten(name) && !inventory.live().contains(name);
+        return hasVanished ? inventory.hints(name, nowMs) : null;
     }
 
     /// What to open a found log with.

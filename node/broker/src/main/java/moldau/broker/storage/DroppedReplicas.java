@@ -36,10 +36,11 @@ import org.slf4j.LoggerFactory;
 /// The old [Partition] stays in the shard until then, because the checkpoints must keep its offsets.
 final class DroppedReplicas implements Shard.Drops {
     private static final Logger LOG = LoggerFactory.getLogger(DroppedReplicas.class);
-    /// A replica is opened again so many times in a row. One that then serves for `RECOVERED_MS` starts from 0.
+    /// A replica is opened again after so many bugs in a row. One that then serves for `RECOVERED_MS` starts from 0.
     static final int REOPENINGS_MAX = 3;
     static final long RECOVERED_MS = 600_000;
     private static final long CHECK_INTERVAL_MS = 100;
+    private static final long PAUSE_MS_MAX = 10_000;
 
     private final int nodeId;
     private final Shard shard;
@@ -55,10 +56,13 @@ final class DroppedReplicas implements Shard.Drops {
 
     private enum Phase { WAITING, OPENING, SERVING, OFFLINE }
 
+    private enum Cause { BUG, LOSS }
+
     private static final class Replica {
         final Uuid topicId;
         final TopicPartition name;
         final FailureBackoff backoff = new FailureBackoff();
+        int bugs;
         Phase phase;
         DataDirectory directory;
         long servesSinceMs;
@@ -83,26 +87,51 @@ final class DroppedReplicas implements Shard.Drops {
     @Override
     public void drop(Partition partition, Throwable bug) {
         if (whyNotDroppable(partition) instanceof String why) throw new Uncontainable(why, bug);
-        drop(partition);
+        drop(partition, Cause.BUG);
     }
 
     @Override
     public boolean reopen(Partition partition, String why) {
         shard.writeGathered();
         if (partition.isGone() || whyNotDroppable(partition) != null) return false;
-        LOG.warn("{} leaves the in-sync replicas to be repaired: {}", partition, why);
-        partition.fence(Errors.NOT_LEADER_OR_FOLLOWER);
-        drop(partition);
+        if (lostFile(partition, why)) return true;
+        shard.broken(partition.directory(), new DiskFault(DiskFault.Kind.MISSING, partition + ": " + why, null));
+        return false;
+    }
+
+    @Override
+    public boolean lostFile(Partition partition, String why) {
+        if (!opener.directory(partition.directory()).isMounted(partition.name())) return false;
+        if (partition.isGone()) return true;
+        Log log = partition.log();
+        boolean isDroppable = whyNotDroppable(partition) == null;
+        // A replica that keeps its role without its newest records would make the others truncate theirs.
+        if (!(isDroppable && canResign()) && !hasActiveSegment(log)) return false;
+        if (isDroppable) {
+            LOG.warn("{} leaves the in-sync replicas to be repaired: {}", partition, why);
+            partition.fence(Errors.NOT_LEADER_OR_FOLLOWER);
+            drop(partition, Cause.LOSS);
+        } else {
+            log.losses().missed(log.activeBaseOffset());
+        }
         return true;
     }
 
-    private void drop(Partition partition) {
+    private static boolean hasActiveSegment(Log log) {
+        try {
+            return log.losses().hasActiveSegment();
+        } catch (DiskFault _) {
+            return false;
+        }
+    }
+
+    private void drop(Partition partition, Cause cause) {
         Log log = partition.log();
         DataDirectory directory = opener.directory(partition.directory());
         // These are the offsets that the checkpoints would have, had they been written just before a crash.
         directory.revive(partition.name(), new OpeningHints(false, log.recoveryPoint(), log.tier().deletedBefore(),
                 log.highWatermark(), log.syncedCleanEnd(), shard.wallMs()));
-        failed(partition.topicId(), partition.name(), directory);
+        failed(partition.topicId(), partition.name(), directory, cause);
         // The callers of the code that failed are still running, and may look at the leader's state.
         shard.loop().atTurnEnd(() -> {
             listener.leadsNoMore(partition);
@@ -139,20 +168,25 @@ final class DroppedReplicas implements Shard.Drops {
         return shard.image().metadataVersion() >= Features.METADATA_3_7_IV2;
     }
 
-    /// A replica has failed while it served, or while its log was opened.
+    /// A replica has failed while its log was opened.
     void failed(Uuid topicId, TopicPartition name, DataDirectory directory) {
+        failed(topicId, name, directory, Cause.BUG);
+    }
+
+    private void failed(Uuid topicId, TopicPartition name, DataDirectory directory, Cause cause) {
         long nowMs = shard.clock().nowMs();
         replicas.values().removeIf(each -> each.phase == Phase.SERVING && nowMs - each.servesSinceMs > RECOVERED_MS);
         Replica replica = replicas.computeIfAbsent(new Key(topicId, name.partition()), _ -> new Replica(topicId, name));
         replica.directory = directory;
         long pauseMs = replica.backoff.failed();
-        if (replica.backoff.failures() > REOPENINGS_MAX) {
+        if (cause == Cause.BUG) replica.bugs++;
+        if (replica.bugs > REOPENINGS_MAX) {
             replica.phase = Phase.OFFLINE;
             LOG.error("The replica of {} has failed {} times, and stays offline until this broker restarts", name,
                     replica.backoff.failures());
         } else {
             replica.phase = Phase.WAITING;
-            scheduleReopen(pauseMs, replica);
+            scheduleReopen(Math.min(pauseMs, PAUSE_MS_MAX), replica);
         }
         shard.loop().atTurnEnd(() -> {
             if (has(topicId, name.partition())) listener.dropped(topicId, name.partition());

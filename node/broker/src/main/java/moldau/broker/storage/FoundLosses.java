@@ -16,16 +16,13 @@ final class FoundLosses {
     static void settle(Partition partition, PartitionImage image, int nodeId) {
         Losses losses = partition.log().losses();
         for (String each : losses.takeNotes()) LOG.warn("{}: {}", partition, each);
-        if (image.replicas().size() == 1) {
-            for (Gap gap = losses.firstGap(); gap != null; gap = losses.firstGap()) {
-                LOG.error("{} has lost the records at {}, and has no other replica", partition, gap);
-                gap.close();
-            }
-        } else if (losses.hasLostEnd() && image.complete().has(nodeId)) {
+        if (image.replicas().size() == 1) return;
+        if (losses.hasLostEnd() && image.complete().has(nodeId)) {
             // As the leader it would make the other replicas truncate the records that it has lost.
             partition.shard().reopen(partition, "its newest records are missing");
         } else if (losses.firstGap() instanceof Gap gap) {
-            LOG.warn("{}: {} are missing, and will be fetched from another replica", partition, gap);
+            LOG.warn("{}: offsets {} to {} are missing, and will be fetched from another replica", partition,
+                    gap.offset(), losses.resumesAt(gap.offset()) - 1);
         }
     }
 }

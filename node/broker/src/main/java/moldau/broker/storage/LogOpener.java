@@ -57,7 +57,7 @@ public final class LogOpener {
             TopicPartition name, Uuid topicId, Uuid directory, boolean counts, boolean hasOthers, TopicTuning tuning,
             AtomicBoolean taken) {}
 
-    /// @param log null if a bug has kept it from being opened
+    /// @param log null if a bug or a vanishing file has kept it from being opened
     record Opened(Wanted wanted, DataDirectory directory, Log log) {}
 
     /// What became of one wanted partition. On the shard's loop.
@@ -203,6 +203,10 @@ public final class LogOpener {
                 LOG.warn("{} cannot be opened in {}, which is full; retrying later", each.name(), directory);
                 places.hadNoRoom(each, directory);
                 noRoom.add(each);
+            } else if (fault.kind() == DiskFault.Kind.MISSING && directory.isMounted(each.name())) {
+                LOG.warn("{} lost a file while it was opened: {}", each.name(), fault.getMessage());
+                directory.openingFailed(each.name(), shard.clock().wallMs());
+                opened.add(new Opened(each, directory, null));
             } else {
                 failed.add(each);
                 failures.failed(directory, fault);
@@ -245,33 +249,61 @@ public final class LogOpener {
         } else {
             strays.setUnfinishedCopyAside(wanted, directory);
         }
-        long lostEnd = directory.endOfVanished(wanted.name());
-        if (found || promote(wanted.name(), directory)) {
-            OpeningHints hints = directory.hints(wanted.name(), nowMs);
-            Log log = directory.logs().open(bench, hints, wanted.name(), settings);
-            tellLoss(log, directory);
-            if (directory.revived().containsKey(wanted.name()) || log.endOffset() < hints.recoveryPoint()) {
-                directory.noted().forgetIfBeyond(wanted.name(), hints.recoveryPoint(), log.endOffset());
-            }
-            boolean isNew = log.topicId() == null && log.endOffset() == 0;
-            if (isNew) log.topicId(wanted.topicId());
-            if (wanted.topicId().equals(log.topicId())) return log;
-            // An older topic of the same name, deleted while we were away (B14), or a log of which a power
-            // cut took the id: of which topic it is nobody knows.
-            LOG.warn("{} in {} belongs to topic id {}, not {}; it was set aside as a stray log", wanted.name(),
-                    directory,
-                    log.topicId(), wanted.topicId());
-            log.stray(log.topicId() == null ? Uuid.ZERO : log.topicId());
+        // After a crash, the checkpoints of a new partition's name can still be those of a deleted topic.
+        boolean mayHaveVanished = !found && (wanted.counts() || directory.inventory().isClean());
+        OpeningHints ofLost = mayHaveVanished ? directory.hintsOfVanished(wanted.name(), nowMs) : null;
+        if (found && !directory.disk().exists(LogName.live(wanted.name())) && directory.isMounted(wanted.name())) {
+            ofLost = directory.hints(wanted.name(), nowMs);
             places.madeWay(wanted.name(), directory);
-            strays.added();
+        } else if (found || promote(wanted.name(), directory)) {
+            OpeningHints hints = directory.hints(wanted.name(), nowMs);
+            Log log = openFound(wanted, directory, bench, hints);
+            if (wanted.topicId().equals(log.topicId())) return log;
+            setAside(log, wanted, directory);
             // After a clean shutdown the controller still counts on these records, so the empty log must not lead.
-            if (log.topicId() == null && hints.clean()) lostEnd = log.endOffset();
+            if (log.topicId() == null && hints.clean()) {
+                ofLost = new OpeningHints(true, log.endOffset(), 0, log.highWatermark(), nowMs);
+            }
         }
         if (isOccupied(directory, wanted)) return null;
         directory.noted().forget(wanted.name());
         Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), settings, nowMs);
-        log.losses().expectEnd(lostEnd);
+        if (ofLost != null) log.losses().compareEnd(ofLost);
         return log;
+    }
+
+    private static Log openFound(Wanted wanted, DataDirectory directory, Workbench bench, OpeningHints hints) {
+        LogSettings settings = wanted.tuning().log();
+        Log log = wanted.hasOthers() ? directory.logs().open(bench, hints, wanted.name(), settings)
+                : directory.logs().openOnlyCopy(bench, hints, wanted.name(), settings);
+        tellLoss(log, directory);
+        if (directory.revived().containsKey(wanted.name()) || log.endOffset() < hints.recoveryPoint()) {
+            directory.noted().forgetIfBeyond(wanted.name(), hints.recoveryPoint(), log.endOffset());
+        }
+        boolean isNew = log.topicId() == null && log.endOffset() == 0;
+        if (isNew) log.topicId(wanted.topicId());
+        // A flush has covered the file, so no power cut has taken it, and the metadata has the replica right here.
+        boolean wasDeleted = hints.recoveryPoint() > 0 && directory.id().equals(wanted.directory());
+        if (log.topicId() == null && wasDeleted && !wanted.hasOthers()) {
+            LOG.warn("{} in {} had lost its partition.metadata, which was written again", wanted.name(), directory);
+            log.topicId(wanted.topicId());
+        }
+        return log;
+    }
+
+    /// The log is of an older topic of the same name that was deleted while we were away (B14), or may be of one.
+    private void setAside(Log log, Wanted wanted, DataDirectory directory) {
+        if (log.topicId() == null) {
+            LOG.warn("{} in {} has no valid partition.metadata, so it was set aside as a stray log. If no other replica"
+                    + " has its records, stop this broker, give the stray directory its old name, and copy the"
+                    + " partition.metadata of the new, empty log into it", wanted.name(), directory);
+        } else {
+            LOG.warn("{} in {} belongs to topic id {}, not {}; it was set aside as a stray log", wanted.name(),
+                    directory, log.topicId(), wanted.topicId());
+        }
+        log.stray(log.topicId() == null ? Uuid.ZERO : log.topicId());
+        places.madeWay(wanted.name(), directory);
+        strays.added();
     }
 
     /// The topic of that name before has not left yet: another loop has it.

@@ -159,6 +159,8 @@ public final class Scrubber implements Component, Shard.Suspicions {
     /// Something that reads a log could not go on: the next round looks into it.
     @Override
     public void noticed(Partition partition, DiskFault fault) {
+        // The repair of a gap reports it, with the reason why it lasts.
+        if (partition.log().losses().firstGap() != null) return;
         if (warnings.isDue(partition.toString())) LOG.warn("{} is corrupt: {}", partition, fault.getMessage());
     }
 
@@ -253,7 +255,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
             } else if (!piece.getFirst().isOf(log)) {
                 then.goOn(piece.getFirst().segmentStart());
             } else {
-                if (piece.stream().anyMatch(Inspection::isMissing)) log.losses().checkFiles(DiskFault.Kind.MISSING);
+                for (Inspection each : piece) if (each.isMissing()) log.losses().missed(each.segmentStart().segment());
                 var firstCorrupt = piece.stream().filter(each -> each.damage() != null).findFirst();
                 found(partition, log, firstCorrupt.orElse(piece.getLast()), then);
             }

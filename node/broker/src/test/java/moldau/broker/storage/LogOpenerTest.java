@@ -31,6 +31,7 @@ import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
+import moldau.log.Losses;
 import moldau.log.OpeningHints;
 import moldau.log.Origin;
 import moldau.log.TopicPartition;
@@ -233,6 +234,23 @@ class LogOpenerTest {
         assertEquals(0, opened.log().endOffset());
         assertEquals(TOPIC, opened.log().topicId());
         assertEquals(List.of(LogName.Kind.LIVE, LogName.Kind.STRAY), kinds(A));
+    }
+
+    @Test
+    void theOnlyCopyGetsATopicIdBackThatWasDeletedAfterAFlush() {
+        leave(A, TOPIC);
+        new Logs(disk(A)).write(Logs.Checkpoint.RECOVERY_POINT, Map.of(NAME, 1L));
+        disk(A).delete(LogName.live(NAME).child("partition.metadata"));
+        assertEquals(1, new Start().open(TOPIC, A).log().endOffset());
+        assertEquals(TOPIC, Log.topicIdOf(disk(A), NAME));
+    }
+
+    @Test
+    void aLogThatHasVanishedAfterACrashIsReportedAsLost() {
+        new Logs(disk(A)).write(Logs.Checkpoint.HIGH_WATERMARK, Map.of(NAME, 50L));
+        Losses losses = new Start().open(TOPIC, id(A), true).log().losses();
+        losses.leads();
+        assertEquals(50, losses.takeLost().getFirst().endOffset());
     }
 
     /// Shape changing, seed 0xc3e5: the broker had started without the disk of its log, made an empty one on

@@ -84,7 +84,7 @@ final class Findings {
             case GROUP_FALLS_BEHIND, RETENTION_OVERTAKES -> unmeasured.contains(each.subject())
                     || !seen.groups().isWhole() && !named.contains(each.subject());
             case DISK_FILLS -> unmeasured.contains(each.id());
-            case BALANCER_STALLED, BALANCE_ADVISED, STRAY_LOGS -> false;
+            case BALANCER_STALLED, BALANCE_ADVISED, STRAY_LOGS, RECORDS_LOST, SEGMENTS_MISSING -> false;
             case BACKUP_FAILS, BACKUP_UNENCRYPTED, CERTIFICATE_ENDS, QUEUE_AT_LIMIT, SETTING_IGNORED -> false;
             case MIRROR_STOPPED, MIRROR_BEHIND, AUDIT_LOG_FAILS -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR -> false;

@@ -5,10 +5,12 @@ import java.util.Locale;
 /// What a node warns of, the gravest first. [Findings] has the conditions.
 enum WarningRule {
     NODE_UNHEALTHY(5_000),
+    RECORDS_LOST(0),
     DISK_FILLS(0),
     TOPIC_NOT_CREATED(5_000),
     RETENTION_OVERTAKES(60_000),
     REPLICAS_MISSING(60_000),
+    SEGMENTS_MISSING(60_000),
     UPLOADS_FAIL(60_000),
     COMPACTION_STOPPED(0),
     INTERNAL_ERROR(0),
@@ -37,7 +39,7 @@ enum WarningRule {
         return holdMs;
     }
 
-    /// Whether clients fail, or records are about to be lost.
+    /// Whether clients fail, or records are lost or about to be.
     boolean isCritical() {
         return compareTo(RETENTION_OVERTAKES) <= 0;
     }

@@ -22,7 +22,7 @@ public enum FaultKind {
     ISOLATE("F5", 3, On.MACHINE),
     /// Connections break; what was under way is lost.
     RESET("F7", 5, On.TWO_HOSTS),
-    /// Syncs fail and their pages are dropped; then the machine is started anew.
+    /// Syncs fail and their pages are dropped; then the process or the whole machine is restarted.
     FAIL_SYNC("F36", 2, On.MACHINE),
     /// No space is left.
     FILL_DISK("F37", 2, On.MACHINE),
@@ -91,6 +91,11 @@ public enum FaultKind {
     SPOIL_SEARCH_INDEXES("F114", 1, On.MACHINE),
     /// As [#ROT], in a segment that has been compacted. Drawn apart, see [CompactedRot].
     ROT_COMPACTED("F115", 1, On.MACHINE),
+    /// An operator deletes a log's oldest segments, all of them, or its directory, while the broker is down. This and
+    /// the next one are drawn apart, see [FileHarm].
+    DELETE_FILES("F130", 2, On.MACHINE),
+    /// The same under a running broker, which is restarted a moment later.
+    DELETE_OPEN_FILES("F131", 1, On.MACHINE),
     /// The brokers fail one after the other, and the last one stays away. Drawn apart, see [UncleanElections].
     LOSE_LAST_LEADER("F116", 1, On.CLUSTER),
     /// A broker is asked for more than it can send, see [Flood]. Drawn apart, in some seeds.
@@ -178,7 +183,8 @@ public enum FaultKind {
     static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
             RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE, RUN_APACHE, OMIT_STORE, WILD_SETTINGS, WILD_FILE, WRONG_NUMBERS,
-            CROWD, LARGE_BATCH, LEAP_CLOCKS, LOSE_METADATA, SPOIL_SEARCH_INDEXES, ROT_COMPACTED, LOSE_LAST_LEADER);
+            CROWD, LARGE_BATCH, LEAP_CLOCKS, LOSE_METADATA, SPOIL_SEARCH_INDEXES, ROT_COMPACTED, LOSE_LAST_LEADER,
+            DELETE_FILES, DELETE_OPEN_FILES);
 
     /// Whom it befalls.
     enum On { MACHINE, ANY_HOST, TWO_HOSTS, ALL, CLUSTER }

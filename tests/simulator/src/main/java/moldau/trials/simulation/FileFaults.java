@@ -10,6 +10,8 @@ enum FileFaults {
     LOSSES("file loss", "file losses", 1_180_000, 3, 4000, FaultKind.OF_FILES),
     METADATA("metadata loss", "metadata losses", 1_185_000, 10, 8000, List.of(FaultKind.LOSE_METADATA)),
     INDEXES("index damage", "damaged indexes", 1_190_000, 2, 2000, List.of(FaultKind.SPOIL_SEARCH_INDEXES)),
+    BY_HAND("deletion by hand", "deletions by hand", 1_192_000, 3, 3000,
+            List.of(FaultKind.DELETE_FILES, FaultKind.DELETE_OPEN_FILES)),
     /// Drawn often, because the [Budget] allows it only while all replicas are in sync.
     COMPACTED("compacted rot", "compacted rots", 1_195_000, 3, 300, List.of(FaultKind.ROT_COMPACTED));
 

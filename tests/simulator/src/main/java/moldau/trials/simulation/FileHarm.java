@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -13,8 +14,8 @@ import moldau.log.SmallFile;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.batch.Batches;
 
-/// Deletes and damages single files of a machine while its node is down, as a file system check or an incomplete copy
-/// would. In half of the cases the node was shut down cleanly.
+/// Deletes and damages single files of a machine while its node is down, as a file system check, an incomplete copy or
+/// an operator would. In half of the cases the node was shut down cleanly. An operator may not even stop it.
 final class FileHarm {
     private static final long SHUTDOWN_NANOS = 1_000_000_000L;
     private static final long LOOK_NANOS = 200_000_000L;
@@ -23,6 +24,8 @@ final class FileHarm {
     private static final int MARK_BYTES = 38;
     private static final Path ASIDE = new Path("metadata.aside");
     private static final int OFFSET_DIGITS = 20;
+    private static final List<FaultKind> LOSING_RECORDS =
+            List.of(FaultKind.LOSE_SEGMENT, FaultKind.DELETE_FILES, FaultKind.DELETE_OPEN_FILES);
 
     private final Stage stage;
     private final Budget budget;
@@ -38,25 +41,30 @@ final class FileHarm {
 
     /// @return false if the budget does not allow it
     boolean happen(Fault fault, Machine machine) {
-        boolean losesRecords = fault.kind() == FaultKind.LOSE_SEGMENT;
+        boolean losesRecords = LOSING_RECORDS.contains(fault.kind());
         if (!machine.isReady() || losesRecords && !budget.comparesLogs()) return false;
         if (losesRecords ? !budget.mayLoseDisk(machine) : !budget.mayEnd(machine)) return false;
         var chance = new Chance(stage.plan().seed(), "files", fault.number());
         ClusterImage image = machine.image();
-        if (chance.below(2) == 0) machine.stop();
-        aftermath.lasting(SHUTDOWN_NANOS, machine, () -> {
+        boolean keepsRunning = fault.kind() == FaultKind.DELETE_OPEN_FILES;
+        if (keepsRunning && areDisksWell(machine)) deleteByHand(logs(machine, image), chance);
+        else if (chance.below(2) == 0) machine.stop();
+        aftermath.lasting(keepsRunning ? 3 * SHUTDOWN_NANOS : SHUTDOWN_NANOS, machine, () -> {
             machine.end();
-            boolean areDisksWell = !machine.isFailingSync()
-                    && machine.disks().stream().noneMatch(each -> each.ills().isFailing());
-            if (areDisksWell) harm(fault.kind(), machine, logs(machine, image), chance);
+            if (!keepsRunning && areDisksWell(machine)) harm(fault.kind(), machine, logs(machine, image), chance);
             machine.revive();
         });
         return true;
     }
 
+    private static boolean areDisksWell(Machine machine) {
+        return !machine.isFailingSync() && machine.disks().stream().noneMatch(each -> each.ills().isFailing());
+    }
+
     private void harm(FaultKind kind, Machine machine, List<DamagedReplica> logs, Chance chance) {
         switch (kind) {
             case LOSE_SEGMENT -> loseSegment(logs, chance);
+            case DELETE_FILES -> deleteByHand(logs, chance);
             case SPOIL_INDEXES -> logs.forEach(each -> spoilIndexes(each.home(), chance));
             case SPOIL_METADATA -> spoilMetadata(machine, chance);
             case LOSE_METADATA -> loseMetadata(machine);
@@ -80,12 +88,25 @@ final class FileHarm {
     }
 
     private void loseSegment(List<DamagedReplica> all, Chance chance) {
+        lose(all, chance, home -> {
+            List<Path> segments = files(home, ".log");
+            shortenOrDelete(home.disk(), segments.get(chance.below(segments.size())), chance);
+        });
+    }
+
+    private void deleteByHand(List<DamagedReplica> all, Chance chance) {
+        lose(all, chance, home -> {
+            HandDeletion deletion = HandDeletion.drawn(chance);
+            stage.says("an operator deletes " + deletion + " of " + lost);
+            deletion.apply(home.disk(), home.directory(), chance);
+        });
+    }
+
+    private void lose(List<DamagedReplica> all, Chance chance, Consumer<Machine.Home> loss) {
         List<DamagedReplica> logs = all.stream().filter(each -> !files(each.home(), ".log").isEmpty()).toList();
         if (logs.isEmpty() || lost != null) return;
         lost = logs.get(chance.below(logs.size()));
-        Machine.Home home = lost.home();
-        List<Path> segments = files(home, ".log");
-        shortenOrDelete(home.disk(), segments.get(chance.below(segments.size())), chance);
+        loss.accept(lost.home());
         budget.underWay(lost.machine());
         awaitRepair();
     }

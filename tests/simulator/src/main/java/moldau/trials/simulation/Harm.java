@@ -114,7 +114,7 @@ final class Harm {
             case ROT_COMPACTED -> {
                 return compactedRot.happen(fault, machine);
             }
-            case LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA, LOSE_METADATA -> {
+            case LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA, LOSE_METADATA, DELETE_FILES, DELETE_OPEN_FILES -> {
                 return files.happen(fault, machine);
             }
             case CUT_POWER, STOP, RETIRE, CRASH_LOOP -> {

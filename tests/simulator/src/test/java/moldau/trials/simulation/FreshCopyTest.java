@@ -59,8 +59,7 @@ class FreshCopyTest extends ReplicasFixture {
         assertEquals("erased=", read(3).getFirst());
     }
 
-    @Test
-    void aSlowCopyEndsAlthoughTheLeaderKeepsCompacting() {
+    private void createWithSlowBroker3() {
         create(Stream.concat(Stream.of(COMPACTED), Stream.of("follower.replication.throttled.replicas=*"))
                 .toArray(String[]::new));
         var rate = new IncrementalAlterConfigsRequest.Config("follower.replication.throttled.rate", (byte) 0, "2000");
@@ -68,6 +67,27 @@ class FreshCopyTest extends ReplicasFixture {
                 List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "3", List.of(rate)))));
         stop(3);
         write(0, 700);
+    }
+
+    @Test
+    void aCopyGoesOnUnderAnotherLeader() {
+        createWithSlowBroker3();
+        write("erased", null);
+        writeSlowly(700, 780);
+        start(3);
+        await(() -> files(3, ".log").size() > 10);
+        long copied = Copy.segmentBases(disk(3), LOG).getLast();
+        assertTrue(copied < 600);
+        stop(1);
+        await(() -> {
+            assertTrue(Copy.segmentBases(disk(3), LOG).getLast() >= copied, "the copy has started over");
+            return partition().isr().has(3);
+        });
+    }
+
+    @Test
+    void aSlowCopyEndsAlthoughTheLeaderKeepsCompacting() {
+        createWithSlowBroker3();
         for (int round = 0; partition().isr().size() < 3; round++) {
             assertTrue(round < 50);
             if (round == 3) start(3);

@@ -218,6 +218,7 @@ abstract class ReplicasFixture {
         for (long next = 0; ; universe.run(SECOND / 10)) {
             FetchResponse.Partition row = fetch(broker, next);
             assertTrue(universe.nowNanos() < deadline, "broker " + broker + " at offset " + next + ": " + row);
+            if (row.errorCode() == Errors.OFFSET_OUT_OF_RANGE) next = Copy.segmentBases(disk(broker), LOG).getFirst();
             if (row.errorCode() != Errors.NONE) continue;
             if (next == row.highWatermark()) return found;
             for (Batches batches = new Batches().over(row.records()); batches.next(); ) {

@@ -11,6 +11,8 @@ import moldau.base.Witness;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DeleteGroupsRequest;
+import moldau.wire.message.DescribeLogDirsRequest;
+import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
 import moldau.wire.message.OffsetFetchRequest;
@@ -110,6 +112,24 @@ class StandbyCoordinatorTest extends ReplicasFixture {
         stop(1);
 
         assertEquals(List.of(NO_OFFSET, 100L), List.of(committed(2, "deleted"), committed(2, "busy")));
+    }
+
+    @Test
+    void aCoordinatorLoadsOnceTheSegmentsThatAllReplicasLackAreGivenUp() {
+        stop(3, 2, 1);
+        settings.put("log.cleaner.enable", "false");
+        start(1, 2, 3);
+        await(() -> partition(OFFSETS).isr().size() == 3);
+        for (int i = 1; i <= 30; i++) commit("billing", i);
+        stop(3, 2, 1);
+        for (int id = 1; id <= 3; id++) disk(id).delete(new Path(OFFSETS + "-0/00000000000000000000.log"));
+        start(1, 2);
+        universe.run(10 * SECOND);
+        var described = (DescribeLogDirsResponse) ask(1, DescribeLogDirsRequest.DEFAULT.withIncludeDamage(true));
+        assertTrue(described.damagedLogs().getFirst().loadFailure().endsWith("are missing"));
+        start(3);
+        universe.run(10 * SECOND);
+        assertEquals(30, committed(1, "billing"));
     }
 
     @Test

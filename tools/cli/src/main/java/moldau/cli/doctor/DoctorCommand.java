@@ -108,6 +108,7 @@ public final class DoctorCommand {
             print(CheckResult.failed("coordinators", "The request for metadata failed: " + e.getMessage(),
                     "See the broker's log, or try a longer --timeout."));
         }
+        reached.forEach((broker, at) -> LogCheck.of(requests, broker, at).forEach(this::print));
         AclCheck.of(requests, bootstrap, settings).forEach(this::print);
     }
 

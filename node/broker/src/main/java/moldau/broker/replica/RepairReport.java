@@ -1,0 +1,48 @@
+package moldau.broker.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import moldau.broker.metrics.LastingFailure;
+
+/// What operators must know about lost files, as sentences without their full stops.
+///
+/// @param blocking the gaps that readers run into, and the coordinators that cannot load
+/// @param waiting the gaps of followers that nobody reads
+/// @param lost the latest records that were given up
+public record RepairReport(List<String> blocking, List<String> waiting, List<String> lost) {
+    public static final RepairReport EMPTY = new RepairReport(List.of(), List.of(), List.of());
+    private static final int SHOWN_MAX = 3;
+
+    public RepairReport plus(RepairReport other) {
+        return new RepairReport(both(blocking, other.blocking), both(waiting, other.waiting), both(lost, other.lost));
+    }
+
+    private static List<String> both(List<String> some, List<String> others) {
+        return Stream.concat(some.stream(), others.stream()).toList();
+    }
+
+    /// The messages that make the health check fail.
+    public List<String> ailments() {
+        return shortened(blocking);
+    }
+
+    /// The warnings about what leaves the node healthy.
+    public List<LastingFailure> warnings(int node) {
+        var found = new ArrayList<LastingFailure>();
+        if (!lost.isEmpty()) {
+            found.add(new LastingFailure(LastingFailure.Kind.RECORDS_LOST, "", "Node " + node + " has lost records",
+                    String.join("; ", shortened(lost)) + "."));
+        }
+        if (!waiting.isEmpty()) {
+            found.add(new LastingFailure(LastingFailure.Kind.SEGMENTS_MISSING, "",
+                    "Node " + node + " has replicas that lack segments", String.join("; ", shortened(waiting)) + "."));
+        }
+        return found;
+    }
+
+    private static List<String> shortened(List<String> all) {
+        if (all.size() <= SHOWN_MAX) return all;
+        return both(all.subList(0, SHOWN_MAX), List.of("the node's log has " + (all.size() - SHOWN_MAX) + " more"));
+    }
+}
