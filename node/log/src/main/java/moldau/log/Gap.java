@@ -20,7 +20,7 @@ public final class Gap {
     private final Segment segment;
     private final long endOffset;
     private long nextOffset;
-    /// As of `nextOffset`, to find the aborted transactions. Null before the first batch.
+    /// As of `nextOffset`, to find the aborted transactions. Null until [#readProducers] has ended.
     private Producers producers;
 
     Gap(Log log, Segment segment, long offset, long endOffset) {
@@ -61,48 +61,60 @@ public final class Gap {
         return Math.max(0, segment.seal.fullBytes() - segment.size(log.bench()));
     }
 
+    /// Whether it is ready for [#append].
+    public boolean knowsProducers() {
+        return producers != null;
+    }
+
+    public LogRead readProducers() {
+        return ProducerReplay.asOf(log, nextOffset, found -> producers = found);
+    }
+
     /// Appends the batches that continue the segment, as far as they are intact and have this log's epochs.
     ///
     /// @return whether the gap has become smaller
     /// @throws DiskFault of kind FULL if there is no room; the gap can be filled later
     public boolean append(ByteBuffer offered) {
-        assert isOpen() : this;
+        assert isOpen() && knowsProducers() : this;
         long before = offset();
         var expected = new Expected(log, nextOffset, log.endOffset());
+        // The range can be much larger in a replica that has not compacted it.
+        int room = Integer.MAX_VALUE - segment.size(log.bench());
+        int from = offered.position();
+        int to = from;
+        boolean hasNoMore = false;
         try {
-            for (Batches batches = new Batches().over(offered); !isFilled() && batches.next(); ) {
+            for (Batches batches = new Batches().over(offered); batches.next(); to = batches.position()) {
                 Batch batch = batches.batch();
-                if (batch.lastOffset() < nextOffset) continue;
+                if (from == to && batch.lastOffset() < nextOffset) {
+                    from = batches.position();
+                    continue;
+                }
                 if (!expected.isPossible(batch) || !batch.isIntact()) break;
-                if (batch.baseOffset() >= endOffset) skipTo(endOffset);
-                else if (batch.nextOffset() <= endOffset && fitsInSegment(batch)) write(batch);
-                else break;
+                hasNoMore = batch.baseOffset() >= endOffset;
+                if (batch.nextOffset() > endOffset || batches.position() - from > room) break;
                 expected.saw(batch);
             }
         } catch (Malformed _) {
             // The other replica is corrupt from here on, and the caller asks the next one.
         }
+        if (to > from) write(offered.slice(from, to - from));
+        if (hasNoMore) skipTo(endOffset);
         return offset() > before;
     }
 
-    /// The range can be much larger in a replica that has not compacted it.
-    private boolean fitsInSegment(Batch batch) {
-        return segment.size(log.bench()) <= Integer.MAX_VALUE - batch.size();
-    }
-
-    private void write(Batch batch) {
+    private void write(ByteBuffer bytes) {
         Workbench bench = log.bench();
-        if (producers == null) {
-            var loaded = new Producers();
-            Opening.loadProducers(log, bench, loaded, nextOffset);
-            producers = loaded;
+        segment.write(bench, segment.size(bench), new ByteBuffer[] {bytes.duplicate()}, 1);
+        for (Batches batches = new Batches().over(bytes); batches.next(); ) {
+            Batch batch = batches.batch();
+            segment.note(bench, batch, log.settings().indexIntervalBytes());
+            nextOffset = batch.nextOffset();
+            if (!knowsProducers()) continue;
+            AbortedTransaction aborted = producers.take(batch, log.knownProducers().passedBefore());
+            producers.replayed(batch, log.knownProducers().expiredMs());
+            if (aborted != null) segment.noteAborted(bench, aborted);
         }
-        bench.writing(segment.log).write(segment.size(bench), BatchCleaner.whole(batch));
-        segment.note(bench, batch, log.settings().indexIntervalBytes());
-        AbortedTransaction aborted = producers.take(batch, log.knownProducers().passedBefore());
-        producers.replayed(batch, log.knownProducers().expiredMs());
-        if (aborted != null) segment.noteAborted(bench, aborted);
-        nextOffset = batch.nextOffset();
     }
 
     /// Gives up the records before `offset`, because no replica has them.
@@ -116,7 +128,7 @@ public final class Gap {
     private void keepLastOffset() {
         long last = endOffset - 1;
         Head head = Head.DEFAULT.withBaseOffset(last).withLeaderEpoch(log.epochAt(last));
-        append(new BatchBuilder().begin(last).build(head, last));
+        write(new BatchBuilder().begin(last).build(head, last));
     }
 
     /// Writes the indexes, and returns what makes the segment durable. It is not given to [Log#flushed].

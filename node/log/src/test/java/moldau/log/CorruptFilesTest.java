@@ -117,7 +117,8 @@ final class CorruptFilesTest {
         closeSegment();
         overwrite(SegmentFiles.TXN_INDEX, 0, ByteBuffer.allocate(SECTOR_BYTES));
         assertCorrupt(() -> log.tier().nextToCopy(NOW).aborted());
-        assertTrue(log.losses().checkFiles(DiskFault.Kind.ROTTEN));
+        log.losses().checkIndexes();
+        assertTrue(log.losses().needsReopening());
     }
 
     @Test

@@ -102,11 +102,12 @@ final class GapFill {
 
     void beginRound() {
         isBusy = true;
-        survey = null;
-        continueInNextTurn();
+        surveyAgain();
     }
 
-    private void continueInNextTurn() {
+    /// Goes on in the next turn, so that no turn closes more than one of the log's gaps.
+    private void surveyAgain() {
+        survey = null;
         shard.loop().insist(guard.task(this::next));
     }
 
@@ -142,10 +143,22 @@ final class GapFill {
     private void ask(int broker, Gap gap) {
         int bytesMax = takesRecords() ? Integer.MAX_VALUE : 1;
         repair.reader().read(broker, partition, gap.offset(), bytesMax, guard.callback(row -> {
-            if (isOver() || image() == null || !gap.isOpen()) survey = null;
-            else take(broker, row, gap);
-            next();
+            if (isOver() || image() == null || !gap.isOpen()) {
+                surveyAgain();
+            } else if (ReplicaReader.hasRecords(row) && takesRecords() && !gap.knowsProducers()) {
+                readProducers(gap);
+            } else {
+                take(broker, row, gap);
+                next();
+            }
         }));
+    }
+
+    private void readProducers(Gap gap) {
+        shard.logReads().run(partition, gap.readProducers(), () -> !isOver(), mayGoOn -> {
+            if (mayGoOn) surveyAgain();
+            else endRound();
+        });
     }
 
     private boolean takesRecords() {
@@ -196,7 +209,7 @@ final class GapFill {
         if (survey.holders.isEmpty()) withoutSource();
         else if (losses.waitsForRoom()) withoutRoom();
         else withCompactedSource();
-        if (givenUpEnd > survey.offset) continueInNextTurn();
+        if (givenUpEnd > survey.offset) surveyAgain();
         else endRound();
     }
 
@@ -279,10 +292,9 @@ final class GapFill {
 
     private void close(Gap gap) {
         gap.close();
-        survey = null;
         partition.news();
         if (losses.firstGap() == null) LOG.info("The repair of {} has ended, and it can be read again", partition);
-        continueInNextTurn();
+        surveyAgain();
     }
 
     private void failed(Throwable failure) {
