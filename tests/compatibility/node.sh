@@ -3,7 +3,7 @@
 
 export AWS_EC2_METADATA_DISABLED=true LC_ALL=C
 SCRATCH=$(mktemp -d)
-trap 'jobs -p | xargs -r kill -9 2> /dev/null; wait; rm -rf "$SCRATCH"' EXIT
+trap '{ jobs -p | xargs -r kill -9; wait; } 2> /dev/null; rm -rf "$SCRATCH"' EXIT
 
 free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])'; }
 
