@@ -106,13 +106,14 @@ class JsonImportTest extends CommandsOnNode {
                  {"name":"days","default":[],"type":{"type":"array","items":{"type":"int","logicalType":"date"}}}]}""");
         fill("charges", "at\n1772618400\n", "--csv", "--encode", "--time-unit", "s");
 
-        assertSays(Exit.FAILED, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
-        assertSays(Exit.FAILED, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
-        assertSays(Exit.FAILED, "days.* is a date", say("{\"days\":[20260304]}", "produce", "charges", "--encode"));
         assertSays(Exit.OK, "46085 is 2096-",
                 say("{\"at\":1772618400000,\"days\":[46085]}", "produce", "charges", "--encode"));
 
         assertEquals("at\n" + "2026-03-04T10:00:00Z\n".repeat(2), read("charges", "-o", "csv", "--columns", "at"));
+        assertSays(Exit.OK, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
+        assertSays(Exit.OK, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
+        assertSays(Exit.OK, "days.* is a date",
+                say("{\"at\":null,\"days\":[20260304]}", "produce", "charges", "--encode"));
     }
 
     @Test
@@ -120,8 +121,8 @@ class JsonImportTest extends CommandsOnNode {
         fill("stamped", "");
 
         assertSays(Exit.OK, "looks like seconds", say("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n"));
-        assertSays(Exit.USAGE, "looks like seconds",
+        assertSays(Exit.OK, "looks like seconds",
                 say("", "group", "reset", "billing", "--topic", "stamped", "--to", "@1772618400", "--yes"));
-        assertSays(Exit.USAGE, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
+        assertSays(Exit.OK, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
     }
 }

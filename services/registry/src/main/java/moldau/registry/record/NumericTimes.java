@@ -24,9 +24,11 @@ public final class NumericTimes {
     private final EpochUnit given;
     private final Consumer<String> notice;
     private final Set<String> reported = new HashSet<>();
+    private final Set<String> doubted = new HashSet<>();
 
     /// @param given what the user says that the numbers count; null if they have not said it
-    /// @param notice is told once for each field how its numbers are read
+    /// @param notice is told once for each field how its numbers are read, and once if one probably means another time.
+    ///     If it is null, such a number is refused.
     public NumericTimes(EpochUnit given, Consumer<String> notice) {
         this.given = given;
         this.notice = notice;
@@ -34,7 +36,7 @@ public final class NumericTimes {
 
     /// @param value as [moldau.registry.json.PlainJson] has read it; its maps and lists are changed
     /// @return the value, with ISO 8601 in place of the numbers whose unit is given
-    /// @throws IllegalArgumentException if a number probably means another time than it would become
+    /// @throws IllegalArgumentException if a number is refused
     Object checked(Object value, DataType type) {
         return checked(value, type, "");
     }
@@ -70,10 +72,8 @@ public final class NumericTimes {
         }
         String doubt = own.doubtAbout(number);
         if (doubt != null) {
-            throw new IllegalArgumentException(
-                    field + ": " + doubt + "; write it in ISO 8601, or name its unit with moldau produce --time-unit");
-        }
-        if (EpochUnit.likelyOf(number) != own) {
+            doubt(field, ": " + doubt + "; write it in ISO 8601, or name its unit with moldau produce --time-unit");
+        } else if (EpochUnit.likelyOf(number) != own) {
             report(field, number, own.toString(), Objects.toString(own.time(number), "thousands of years away"));
         }
         return number;
@@ -83,14 +83,19 @@ public final class NumericTimes {
         if (number.abs().compareTo(DAYS_MAX) <= 0) {
             report(field, number, "days", LocalDate.ofEpochDay(number.longValue()).toString());
         } else if (number.abs().compareTo(NEVER) != 0 && number.compareTo(NEVER.add(BigDecimal.ONE).negate()) != 0) {
-            throw new IllegalArgumentException(field + " is a date, and " + number + " days from 1970 are thousands of"
-                    + " years; write it like 2026-03-04");
+            doubt(field, " is a date, and " + number + " days from 1970 are thousands of years; write it like"
+                    + " 2026-03-04");
         }
         return number;
     }
 
+    private void doubt(String field, String text) {
+        if (notice == null) throw new IllegalArgumentException(field + text);
+        if (doubted.add(field)) notice.accept("warning: " + field + text);
+    }
+
     private void report(String field, BigDecimal number, String unit, String result) {
-        if (!reported.add(field)) return;
+        if (notice == null || !reported.add(field)) return;
         notice.accept(field + " counts " + unit + " since 1970 by its schema, so " + number + " is " + result);
     }
 }

@@ -24,7 +24,7 @@ public interface RecordEncoder {
 
     /// Creates an encoder that gives no notices about numeric times, for a caller that shows the record afterwards.
     static RecordEncoder of(RegistryClient registry, String schema, String message) {
-        return of(registry, schema, message, new NumericTimes(null, _ -> { }));
+        return of(registry, schema, message, new NumericTimes(null, null));
     }
 
     /// @param schema `SUBJECT` for its latest version, `SUBJECT@3`, or an id

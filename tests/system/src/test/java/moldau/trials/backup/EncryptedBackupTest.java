@@ -202,7 +202,7 @@ class EncryptedBackupTest {
                     "--store-config", keys.storeConfig("new")), Exit.NOT_FOUND, "Keep the old key pairs");
             assertSays(Site.offline("rekey", "--backups", backups, "--store-config", keys.storeConfig("new")), 0,
                     "1 had it already");
-            assertSays(Site.offline("backup", "ls", backups), 1, "the list lacks 1 backup");
+            assertSays(Site.offline("backup", "ls", backups), 0, "is encrypted with");
         }
         try (var site = new Site(home, tier("new"))) {
             assertEquals(written, site.values(TOPIC));

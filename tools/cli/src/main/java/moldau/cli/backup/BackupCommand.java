@@ -15,6 +15,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.ProgressLine;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -90,12 +91,12 @@ public final class BackupCommand {
         boolean isJson = given.has("--output");
         return Location.use(terminal, given, false, store -> {
             if (given.has("--backup")) listTopics(terminal, store.manifest(given.get("--backup", "")), isJson);
-            else listBackups(terminal, store, isJson);
+            else listBackups(terminal, store, given.has("--store-config"), isJson);
             return Exit.OK;
         });
     }
 
-    private static void listBackups(Terminal terminal, BackupStore store, boolean isJson) {
+    private static void listBackups(Terminal terminal, BackupStore store, boolean mayHaveKeys, boolean isJson) {
         var table = new Table("BACKUP", "AGE", "TOOK", "TOPICS", "SIZE", "NEW", "CLUSTER", "KEY-PAIR");
         int unread = 0;
         for (String id : store.ids()) {
@@ -104,7 +105,8 @@ public final class BackupCommand {
                 it = store.summary(id);
             } catch (BackupFailure e) {
                 Location.notes(terminal).accept(e.getMessage());
-                unread++;
+                // Whoever gives no keys does not expect to see encrypted backups.
+                if (mayHaveKeys || e.kind() == BackupFailure.Kind.DAMAGED) unread++;
                 continue;
             }
             if (isJson) {
@@ -120,7 +122,7 @@ public final class BackupCommand {
                     it.isEncrypted() ? Printable.escape(it.keyPair()) : "-");
         }
         if (!isJson) table.print(terminal.out());
-        if (unread == 0) return;
+        if (unread == 0 || ScriptRelease.UP_TO_0_5.isNamedIn(terminal)) return;
         throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED",
                 "the list lacks " + Location.count(unread, "backup") + " that cannot be read");
     }

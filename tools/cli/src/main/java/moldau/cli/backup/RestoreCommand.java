@@ -50,6 +50,7 @@ public final class RestoreCommand {
                 given.has("--replicas") ? given.small("--replicas", 1) : -1, given.pairs("--config"),
                 given.has("--skip-existing"), given.has("--cluster-state"), given.has("--skip-damaged"));
         if (given.has("--replicas") && options.replicas() < 1) throw given.grammar().misused("-r must be at least 1");
+        if (given.has("--until")) Span.warnOfUnit(terminal, untilMs(given));
         return Location.read(terminal, given, store -> {
             Pattern topics = Location.pattern(given, "--topics");
             RestorePlan whole = given.has("--until") ? RestorePlan.until(store, untilMs(given), topics)

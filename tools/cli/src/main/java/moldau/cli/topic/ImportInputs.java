@@ -19,6 +19,8 @@ import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
+import moldau.cli.terminal.ScriptRelease;
+import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.RecordImport.Input;
 import moldau.cli.topic.RecordImport.Row;
 import moldau.client.Event;
@@ -36,6 +38,8 @@ final class ImportInputs {
     private final JsonOptions json;
     private final InputFiles files;
     private final LineEvents lines;
+    /// Releases up to 0.5.0 sent a file of indented JSON line by line.
+    private final boolean recognizesJson;
 
     @FunctionalInterface
     private interface Rows {
@@ -53,12 +57,14 @@ final class ImportInputs {
         }
     }
 
-    ImportInputs(Arguments given, CsvOptions csv, JsonOptions json, InputFiles files, LineEvents lines) {
+    ImportInputs(
+            Terminal terminal, Arguments given, CsvOptions csv, JsonOptions json, InputFiles files, LineEvents lines) {
         this.given = given;
         this.csv = csv;
         this.json = json;
         this.files = files;
         this.lines = lines;
+        this.recognizesJson = !ScriptRelease.UP_TO_0_5.isNamedIn(terminal);
     }
 
     boolean isImport(List<String> names) {
@@ -85,7 +91,8 @@ final class ImportInputs {
         // Do not look ahead in standard input, because an empty line is a tombstone that must be sent without delay.
         if (name == null && given.has("--tombstone")) return false;
         if (needsObjects) return files.start(name) != JsonStart.OTHER;
-        return name != null && JSON_NAME.matcher(name).matches() && files.start(name) == JsonStart.INDENTED;
+        return recognizesJson && name != null && JSON_NAME.matcher(name).matches()
+                && files.start(name) == JsonStart.INDENTED;
     }
 
     private Map<String, FieldType> schemaFields() {

@@ -24,6 +24,8 @@ import moldau.registry.json.PlainJson;
 /// last is acknowledged. It is named after the topic's id and the first two records. One of those is enough to
 /// recognize the import, so its input may be corrected, renamed or piped.
 record ImportJournal(Path file) {
+    private static final String STATE = ".local/state";
+
     /// @param records how many of the input's first records are known to be written
     /// @param digest the hash of those records
     /// @param offsets the end offset of each partition at the checkpoint. Later records are at or after it.
@@ -33,9 +35,17 @@ record ImportJournal(Path file) {
     /// Finds an import's journal by the hashes of the keys and values of its first two records. If the input has only
     /// one record, both hashes are equal.
     static ImportJournal of(Terminal terminal, String topicId, long first, long second) {
-        String usual = Path.of(System.getProperty("user.home"), ".local", "state").toString();
         String state = terminal.environment().getOrDefault("XDG_STATE_HOME", "");
-        Path directory = Path.of(state.isEmpty() ? usual : state, "moldau", "imports");
+        if (!state.isEmpty()) return in(Path.of(state), topicId, first, second);
+        // Releases up to 0.6.0 left their journals in the account's home, whatever HOME said.
+        ImportJournal ofAccount = in(Path.of(System.getProperty("user.home"), STATE), topicId, first, second);
+        String home = terminal.environment().getOrDefault("HOME", "");
+        return home.isEmpty() || Files.exists(ofAccount.file) ? ofAccount
+                : in(Path.of(home, STATE), topicId, first, second);
+    }
+
+    private static ImportJournal in(Path state, String topicId, long first, long second) {
+        Path directory = state.resolve("moldau").resolve("imports");
         String start = topicId + "-" + HexFormat.of().toHexDigits(first);
         String end = "-" + HexFormat.of().toHexDigits(second) + ".json";
         Path own = directory.resolve(start + end);

@@ -76,7 +76,7 @@ public final class Produce {
             Supplier<TopicRules> rules =
                     () -> TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
             LineEvents lines = LineEvents.of(terminal, options, encodings, parting, () -> producer.partitions(topic));
-            var inputs = new ImportInputs(given, csv, json, opened, lines);
+            var inputs = new ImportInputs(terminal, given, csv, json, opened, lines);
             List<String> names = files.isEmpty() ? Collections.singletonList(null) : files;
             if (inputs.isImport(names)) {
                 TopicRules known = rules.get();

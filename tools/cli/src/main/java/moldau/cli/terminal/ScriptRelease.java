@@ -1,0 +1,36 @@
+package moldau.cli.terminal;
+
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
+
+/// The release that a script was written for, as `MOLDAU_COMPAT` names it. It decides what a command means that has
+/// meant two things.
+public enum ScriptRelease {
+    UP_TO_0_5,
+    /// Also without the variable.
+    OF_0_6,
+    LATER;
+
+    public static final String VARIABLE = "MOLDAU_COMPAT";
+
+    private static final Pattern RELEASE = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4})(\\.\\d+)?(-[\\w.]+)?");
+
+    /// @throws Failure if the variable names no release
+    public static ScriptRelease of(Map<String, String> environment) {
+        String given = environment.getOrDefault(VARIABLE, "").strip();
+        if (given.isEmpty()) return OF_0_6;
+        Matcher release = RELEASE.matcher(given);
+        if (!release.matches()) {
+            throw Failure.usage(VARIABLE + " must name a release such as 0.5.0, not '" + Printable.escape(given) + "'");
+        }
+        int minor = Integer.parseInt(release.group(2));
+        if (Integer.parseInt(release.group(1)) > 0 || minor > 6) return LATER;
+        return minor == 6 ? OF_0_6 : UP_TO_0_5;
+    }
+
+    public boolean isNamedIn(Terminal terminal) {
+        return of(terminal.environment()) == this;
+    }
+}
