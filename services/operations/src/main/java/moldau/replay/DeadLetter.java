@@ -11,11 +11,12 @@ import moldau.wire.batch.Header;
 /// What the headers of a dead letter say about the record that failed.
 ///
 /// @param origin null if the letter names no record, as when a punctuation of Streams has failed
+/// @param timestampMs of the record that failed; -1 if the letter does not say
 /// @param group null if the letter names none
 /// @param ownHeaders the headers of the record that failed
 /// @param mayLackParts whether a broker may have left out the record's headers, and perhaps its key and value
-public record DeadLetter(
-        TopicPartition origin, long offset, String group, List<Header> ownHeaders, boolean mayLackParts) {
+public record DeadLetter(TopicPartition origin, long offset, long timestampMs, String group, List<Header> ownHeaders,
+        boolean mayLackParts) {
     /// Share groups and the parallel consumer use this prefix.
     private static final String QUEUE = "__dlq.errors.";
     private static final List<String> PREFIXES = List.of(QUEUE, "__streams.errors.", "__connect.errors.");
@@ -26,6 +27,7 @@ public record DeadLetter(
     public static DeadLetter of(List<Header> headers) {
         for (Header header : headers.reversed()) {
             for (String prefix : PREFIXES) if (header.key().startsWith(prefix)) return of(headers, prefix);
+            if (SpringHeaders.namesTopic(header)) return SpringHeaders.read(headers, header.key());
         }
         return null;
     }
@@ -38,12 +40,14 @@ public record DeadLetter(
                     && fields.putIfAbsent(each.key().substring(prefix.length()), text(each)) == null;
             if (!isField) own.add(each);
         }
-        String topic = fields.getOrDefault("topic", "");
-        long partition = number(fields.get("partition"));
-        boolean hasOrigin = !topic.isEmpty() && partition >= 0 && partition <= Integer.MAX_VALUE;
-        return new DeadLetter(hasOrigin ? new TopicPartition(topic, (int) partition) : null,
-                number(fields.get("offset")), fields.get("group"), own.reversed(),
+        return new DeadLetter(origin(fields.getOrDefault("topic", ""), number(fields.get("partition"))),
+                number(fields.get("offset")), -1, fields.get("group"), own.reversed(),
                 prefix.equals(QUEUE) && own.isEmpty());
+    }
+
+    static TopicPartition origin(String topic, long partition) {
+        boolean isValid = !topic.isEmpty() && partition >= 0 && partition <= Integer.MAX_VALUE;
+        return isValid ? new TopicPartition(topic, (int) partition) : null;
     }
 
     static String text(Header header) {

@@ -39,15 +39,19 @@ final class OriginalRecords {
     ///
     /// @param letter its origin partition must exist
     Received find(Received stored, DeadLetter letter) {
-        Received found;
+        Received found = at(letter);
+        return found != null && belongTogether(stored, found) ? found : null;
+    }
+
+    /// Returns whatever is at the offset that a dead letter names, committed or not; null as in [#find].
+    Received at(DeadLetter letter) {
         try {
-            found = read(new Place(letter.origin(), letter.offset()));
+            return read(new Place(letter.origin(), letter.offset()));
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
             bounds.put(letter.origin(), new Bounds(0, 0));
             return null;
         }
-        return found != null && belongTogether(stored, found) ? found : null;
     }
 
     /// Whether a record is plausibly the dead letter's original. A recreated topic has other records at the same

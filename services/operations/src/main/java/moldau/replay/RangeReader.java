@@ -17,6 +17,8 @@ public record RangeReader(Consumer consumer, Poll poll) {
     public static final Map<String, String> OF_SOURCE = settings("read_committed", 512 << 10);
     /// The settings for looking up single records, which an open transaction must not hide.
     public static final Map<String, String> OF_LOOKUPS = settings("read_uncommitted", 64 << 10);
+    /// The settings for finding out which offsets are committed, and where a topic's producers put their keys.
+    public static final Map<String, String> OF_COMMITTED = settings("read_committed", 64 << 10);
 
     private static final Duration WAIT = Duration.ofMillis(50);
     private static final Duration SILENCE_MAX = Duration.ofSeconds(30);

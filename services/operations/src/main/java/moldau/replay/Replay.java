@@ -2,6 +2,7 @@ package moldau.replay;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -15,6 +16,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.replay.ReplayRequest.Option;
+import moldau.replay.ReplayTally.Kind;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -39,17 +41,20 @@ public final class Replay {
 
     /// @param source has the settings [RangeReader#OF_SOURCE]
     /// @param lookups has the settings [RangeReader#OF_LOOKUPS]
+    /// @param committed has the settings [RangeReader#OF_COMMITTED], and may leave out the content of large records
+    public record Readers(RangeReader source, RangeReader lookups, RangeReader committed) {}
+
     /// @param memory is told the bytes that the replay is about to hold, and may throw
-    public Replay(Admin admin, RangeReader source, RangeReader lookups, ReplayRequest request, LongConsumer memory) {
+    public Replay(Admin admin, Readers readers, ReplayRequest request, LongConsumer memory) {
         this.admin = admin;
-        this.source = source;
+        this.source = readers.source;
         this.request = request;
         this.memory = memory;
         if (request.topic().equals(request.journal())) throw new ReplayFailure("The journal cannot be replayed.");
         if (request.target() != null) existing(request.target());
-        memory.accept(OriginalRecords.CACHE_BYTES + ReplaySender.BATCH_BYTES);
-        routing = new ReplayRouting(admin, request, new OriginalRecords(admin, lookups));
-        journal = new ReplayJournal(admin, lookups, request.journal(), existing(request.topic()), memory);
+        memory.accept(OriginalRecords.CACHE_BYTES + CommittedOffsets.HEAP_BYTES + ReplaySender.BATCH_BYTES);
+        routing = new ReplayRouting(admin, request, readers);
+        journal = new ReplayJournal(admin, readers.lookups, request.journal(), existing(request.topic()), memory);
     }
 
     private MetadataResponse.Topic existing(String name) {
@@ -70,11 +75,17 @@ public final class Replay {
         if (request.isOfOneRecord() && !selection.hasSeenRecord()) {
             throw new ReplayFailure(request.topic() + " has no committed record at that offset.");
         }
-        notes.addAll(selection.tally.notes());
+        ReplayTally tally = selection.tally;
+        notes.addAll(tally.sentences(Kind.NOTE));
         if (!selection.counts.isEmpty()) notes.addAll(effects());
-        plan = new ReplayPlan(before, selection.counts, selection.samples,
-                selection.tally.count(ReplayTally.Remark.SENT_BEFORE), notes, selection.tally.problems());
+        plan = new ReplayPlan(before, selection.counts, selection.samples, tally.count(ReplayTally.Remark.SENT_BEFORE),
+                notes, selection.counts.isEmpty() ? List.of() : warnings(), tally.sentences(Kind.PROBLEM));
         return plan;
+    }
+
+    /// Returns the `compression.type` with which the planned records fit into their topics.
+    public String compression() {
+        return selection.compression.name().toLowerCase(Locale.ROOT);
     }
 
     private Map<TopicPartition, Long> ends(List<String> notes) {
@@ -96,15 +107,27 @@ public final class Replay {
         }));
     }
 
+    private List<String> targets() {
+        return selection.counts.keySet().stream().map(TopicPartition::topic).distinct().toList();
+    }
+
+    private List<String> warnings() {
+        var warnings = new ArrayList<>(selection.tally.sentences(Kind.WARNING));
+        warnings.addAll(routing.warnings);
+        warnings.addAll(journal.doubts());
+        targets().stream().filter(routing.topics::hidesSettings).forEach(each -> warnings.add("You may not read the"
+                + " settings of " + each + ". If it is compacted, these records replace their keys' newer values."));
+        return warnings;
+    }
+
     private List<String> effects() {
-        var effects = new ArrayList<>(journal.doubts());
-        List<String> targets = selection.counts.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        var effects = new ArrayList<>(routing.notes);
+        List<String> targets = targets();
         List<String> groups = groupsReading(targets);
         effects.add("Other groups will see these records too: every consumer of " + String.join(", ", targets)
                 + " gets them" + (groups.isEmpty() ? "." : ", including " + String.join(", ", groups) + "."));
-        for (String each : targets) {
-            if (routing.isCompacted(each)) effects.add(each + " is compacted: they replace their keys' newer values.");
-        }
+        targets.stream().filter(routing.topics::isCompacted)
+                .forEach(each -> effects.add(each + " is compacted: they replace their keys' newer values."));
         effects.add(request.has(Option.KEEP_TIME)
                 ? "They keep their timestamps, so retention or a time to live may remove old ones at once."
                 : "They get the current time as their timestamp.");
@@ -139,7 +162,7 @@ public final class Replay {
         selection.firsts.forEach((index, first) -> source.read(new TopicPartition(request.topic(), index), first,
                 selection.lasts.get(index) + 1, isStopped, this::sendIfChosen));
         sender.flush();
-        var problems = new ArrayList<>(sender.tally.problems());
+        var problems = new ArrayList<>(sender.tally.sentences(Kind.PROBLEM));
         long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);
         assert missed >= 0 : missed;
         if (missed > 0) {

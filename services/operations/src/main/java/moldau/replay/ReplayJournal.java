@@ -14,6 +14,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -35,12 +36,15 @@ final class ReplayJournal {
     /// A claim expires after this time. With [Replay#PRODUCER_SETTINGS], its records have been written or have failed
     /// by then.
     private static final Duration CLAIM_LIFE = Duration.ofSeconds(30);
-    private static final int REPLICAS = 3;
+    private static final Pattern KEY = Pattern.compile("[^/]+/[^/]+/[^/]+");
+    /// A topic whose first records, up to so many, include no entry is taken for an application's.
+    private static final int FOREIGN_RECORDS_MAX = 10;
 
     private record Claim(JournalEntry entry, long expiresMs) {}
 
     private final Admin admin;
     private final RangeReader reader;
+    private final JournalTopic topic;
     private final TopicPartition journal;
     private final String source;
     /// The prefix of this topic's journal keys. It includes the topic id, because a recreated topic reuses offsets for
@@ -55,10 +59,15 @@ final class ReplayJournal {
     private final Map<String, JournalEntry> settled = new HashMap<>();
     private final Set<String> doubts = new LinkedHashSet<>();
     private long position;
+    private boolean hasLostEntries;
+    /// The timestamp of the oldest entry that is left, which is newer than all that are lost.
+    private long oldestEntryMs = Long.MAX_VALUE;
+    private int foreignRecords;
 
     ReplayJournal(Admin admin, RangeReader reader, String name, MetadataResponse.Topic source, LongConsumer memory) {
         this.admin = admin;
         this.reader = reader;
+        this.topic = new JournalTopic(admin, name);
         this.journal = new TopicPartition(name, 0);
         this.source = source.name();
         this.keyPrefix = source.name() + "/" + source.topicId() + "/";
@@ -68,8 +77,10 @@ final class ReplayJournal {
 
     /// Reads what earlier replays have sent. It waits for batches that may still be on their way.
     void load() {
-        if (!explained(this::exists)) return;
+        if (!explained(topic::exists)) return;
+        topic.flaw().ifPresent(doubts::add);
         readToEnd();
+        hasLostEntries = admin.offsets(List.of(journal), Admin.EARLIEST).get(journal) > 0;
         for (String key : List.copyOf(claims.keySet())) {
             while (claims.containsKey(key) && System.currentTimeMillis() < claims.get(key).expiresMs) {
                 if (!admin.links().pause()) throw Unreachable.interrupted();
@@ -86,13 +97,14 @@ final class ReplayJournal {
         return sent.contains(record);
     }
 
+    /// Whether an entry that has been deleted may have been about this record.
+    boolean mayHaveForgotten(Received record) {
+        return hasLostEntries && record.timestampMs() <= oldestEntryMs;
+    }
+
     /// Returns sentences about records that may be sent a second time.
     Set<String> doubts() {
         return doubts;
-    }
-
-    private boolean exists() {
-        return admin.topic(journal.topic()) != null;
     }
 
     private void readToEnd() {
@@ -103,6 +115,7 @@ final class ReplayJournal {
     private long read(long before, RecordSet into) {
         reader.read(journal, position, before, () -> false, record -> {
             String key = record.key() == null ? "" : new String(record.key(), UTF_8);
+            if (oldestEntryMs == Long.MAX_VALUE) checkBeginning(key, record);
             if (key.startsWith(keyPrefix)) {
                 apply(key, record, into);
             } else if (key.startsWith(source + "/")) {
@@ -111,6 +124,14 @@ final class ReplayJournal {
             }
         });
         return Math.max(position, before);
+    }
+
+    private void checkBeginning(String key, Received record) {
+        if (KEY.matcher(key).matches()) {
+            oldestEntryMs = record.timestampMs();
+        } else if (++foreignRecords == FOREIGN_RECORDS_MAX) {
+            throw new ReplayFailure(topic.name() + " holds other records, so it cannot be the journal.");
+        }
     }
 
     private void apply(String key, Received record, RecordSet into) {
@@ -128,8 +149,8 @@ final class ReplayJournal {
         var missing = new HashSet<String>();
         for (RecordSet.Member each : claim.records()) missing.add(mark(each));
         claim.ends().forEach((target, from) -> {
-            MetadataResponse.Topic topic = admin.topic(target.topic());
-            if (topic == null || target.partition() >= topic.partitions().size()) return;
+            MetadataResponse.Topic found = admin.topic(target.topic());
+            if (found == null || target.partition() >= found.partitions().size()) return;
             long end = admin.offsets(List.of(target), Admin.LATEST).get(target);
             reader.read(target, from, end, missing::isEmpty, record -> missing.remove(ReplayMark.of(record)));
         });
@@ -150,14 +171,7 @@ final class ReplayJournal {
     }
 
     void createIfMissing() {
-        if (exists()) return;
-        short replicas = (short) Math.min(REPLICAS, admin.describeCluster().brokers().size());
-        var topic = new Admin.NewTopic(journal.topic(), 1, replicas, Map.of("cleanup.policy", "compact"));
-        try {
-            explained(() -> admin.createTopic(topic, false));
-        } catch (Refused refused) {
-            if (refused.code() != Errors.TOPIC_ALREADY_EXISTS) throw refused;
-        }
+        explained(topic::createIfMissing);
     }
 
     /// @return the key for [#confirm]
@@ -197,7 +211,8 @@ final class ReplayJournal {
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
             throw new Refused(refused.code(), "", "A replay notes what it has sent in the topic " + journal.topic()
-                    + ". You need Read and Write on that topic, and Create the first time.");
+                    + ". You need Read and Write on that topic, and Create the first time. Otherwise, name a topic of"
+                    + " your own as the journal (--journal).");
         }
     }
 }

@@ -12,9 +12,10 @@ import moldau.client.TopicPartition;
 /// @param counts how many records go to each partition
 /// @param samples the first few of them
 /// @param notes sentences about the effects, and about records that need no sending
+/// @param warnings sentences about what the replay could not find out, or cannot rely on
 /// @param problems sentences about chosen records that cannot be sent
 public record ReplayPlan(Map<TopicPartition, Long> before, SortedMap<TopicPartition, Long> counts, List<Sample> samples,
-        long sentBefore, List<String> notes, List<String> problems) {
+        long sentBefore, List<String> notes, List<String> warnings, List<String> problems) {
     /// @param key the start of the key as text, or null; so is `value`
     public record Sample(int partition, long offset, TopicPartition target, String key, String value) {}
 

@@ -1,6 +1,7 @@
 package moldau.replay;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -12,9 +13,17 @@ import moldau.wire.batch.Header;
 /// @param original the record that the letter names; null unless that was looked up and found
 record ReplayRecord(Received stored, DeadLetter letter, Received original) {
     private static final int OBJECT_BYTES = 128;
+    private static final Pattern DEAD_LETTER_WORDS =
+            Pattern.compile("(?i)(?<![a-z])dl[qt](?![a-z])|dead.?letter|original.?topic");
 
     static ReplayRecord of(Received stored) {
         return new ReplayRecord(stored, DeadLetter.of(stored.headers()), null);
+    }
+
+    /// Whether this is a dead letter, also of a library whose headers are unknown.
+    boolean seemsDeadLetter() {
+        return letter != null || DEAD_LETTER_WORDS.matcher(stored.topic()).find()
+                || stored.headers().stream().anyMatch(each -> DEAD_LETTER_WORDS.matcher(each.key()).find());
     }
 
     /// Returns where the record was first written, or null if its dead letter does not say.

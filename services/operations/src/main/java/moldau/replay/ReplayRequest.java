@@ -13,9 +13,11 @@ import moldau.client.TopicPartition;
 /// @param condition null to take all records
 /// @param group takes only the dead letters of this group; null to take all
 /// @param target null to send each record to the topic that it came from
+/// @param partitioner places all keys; null to keep partitions, or to follow the target's producers
 /// @param journal the topic that remembers what was sent
 public record ReplayRequest(String topic, Map<TopicPartition, Long> from, Map<TopicPartition, Long> before,
-        Predicate<Received> condition, String group, String target, Set<Option> options, String journal) {
+        Predicate<Received> condition, String group, String target, Set<Option> options, KeyPartitioner partitioner,
+        String journal) {
     public static final String DEFAULT_JOURNAL = "_replays";
 
     public enum Option {

@@ -1,36 +1,36 @@
 package moldau.replay;
 
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.zip.CRC32;
+import java.util.Set;
 import moldau.client.Admin;
 import moldau.client.Event;
-import moldau.client.Murmur2;
 import moldau.client.Received;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.replay.PartitionerSurvey.Finding;
 import moldau.replay.ReplayRequest.Option;
-import moldau.wire.Errors;
-import moldau.wire.message.MetadataResponse;
+import moldau.replay.ReplayTally.Remark;
 
 /// Decides what is sent for a record, and to which topic and partition.
 final class ReplayRouting {
-    /// The limit on distinct topics to look up. Their names come from headers, so a producer of dead letters could
-    /// invent any number.
-    private static final int TOPICS_MAX = 1_000;
-    private static final String CLEANUP = "cleanup.policy";
+    final ReplayTargets topics;
+    /// Sentences about the partitioners that were found, and about those that had to be assumed.
+    final Set<String> notes = new LinkedHashSet<>();
+    final Set<String> warnings = new LinkedHashSet<>();
 
-    private final Admin admin;
     private final ReplayRequest request;
     private final OriginalRecords originals;
-    private final Map<String, Integer> partitionCounts = new HashMap<>();
-    private final Map<String, Boolean> compacted = new HashMap<>();
+    private final CommittedOffsets committed;
+    private final PartitionerSurvey survey;
+    private final Map<String, Finding> findings = new HashMap<>();
 
-    ReplayRouting(Admin admin, ReplayRequest request, OriginalRecords originals) {
-        this.admin = admin;
+    ReplayRouting(Admin admin, ReplayRequest request, Replay.Readers readers) {
         this.request = request;
-        this.originals = originals;
+        this.topics = new ReplayTargets(admin, request.journal());
+        this.originals = new OriginalRecords(admin, readers.lookups());
+        this.committed = new CommittedOffsets(admin, readers.committed());
+        this.survey = new PartitionerSurvey(admin, readers.committed());
     }
 
     /// Returns null if neither the request nor the record names a topic.
@@ -41,63 +41,72 @@ final class ReplayRouting {
 
     /// Adds the original to a dead letter that may lack parts of it.
     ReplayRecord completed(ReplayRecord record) {
-        TopicPartition origin = record.origin();
-        if (!record.mayLackParts() || origin == null || origin.partition() >= partitions(origin.topic())) return record;
+        if (!record.mayLackParts() || !topics.exists(record.origin())) return record;
         return new ReplayRecord(record.stored(), record.letter(), originals.find(record.stored(), record.letter()));
     }
 
-    Event event(ReplayRecord record) {
-        Received content = record.content();
-        long timestampMs = request.has(Option.KEEP_TIME) ? content.timestampMs() : Event.NOW;
-        return new Event(target(record), partition(record), timestampMs, content.key(), content.value(),
-                ReplayMark.added(record.headers(), record.stored()));
+    /// Consumers and queues read aborted records by default, so a committed dead letter can be about one.
+    ///
+    /// @return null if the record was committed
+    Remark doubtOfCommit(ReplayRecord record) {
+        if (record.letter() == null) return null;
+        if (!topics.exists(record.origin())) return Remark.UNCHECKED;
+        return switch (committed.at(record.origin(), record.letter().offset())) {
+            case COMMITTED -> null;
+            case UNDECIDED -> Remark.UNDECIDED;
+            case UNREADABLE -> Remark.UNCHECKED;
+            case ABSENT -> originals.at(record.letter()) == null ? Remark.UNCHECKED : Remark.ABORTED;
+        };
     }
 
-    /// Chooses the target partition. The record's original partition is preferred, because its producer may have used
-    /// any partitioner.
+    /// Returns the timestamp with which the record was first written, or -1 if that is not known.
+    long firstTimestampMs(ReplayRecord record) {
+        DeadLetter letter = record.letter();
+        if (letter == null || record.original() != null) return record.content().timestampMs();
+        if (letter.timestampMs() >= 0) return letter.timestampMs();
+        Received original = topics.exists(letter.origin()) ? originals.find(record.stored(), letter) : null;
+        return original == null ? -1 : original.timestampMs();
+    }
+
+    Event event(ReplayRecord record) {
+        return new Event(target(record), partition(record), timestampMs(record), record.content().key(),
+                record.content().value(), ReplayMark.added(record.headers(), record.stored()));
+    }
+
+    private long timestampMs(ReplayRecord record) {
+        if (!request.has(Option.KEEP_TIME)) return Event.NOW;
+        long firstMs = firstTimestampMs(record);
+        return firstMs < 0 ? record.stored().timestampMs() : firstMs;
+    }
+
+    /// Chooses the target partition. In its own topic a record keeps its partition, because its producer may have used
+    /// any partitioner. In another topic it joins its key.
     int partition(ReplayRecord record) {
-        int count = partitions(target(record));
+        String target = target(record);
+        int count = topics.partitions(target);
         TopicPartition origin = record.origin();
         byte[] key = record.content().key();
-        boolean fits = origin != null && origin.partition() < count && partitions(origin.topic()) == count;
-        if (fits && (key == null || !request.has(Option.BY_KEY))) return origin.partition();
-        return key == null ? (int) (record.stored().offset() % count) : Murmur2.partition(key, count);
+        boolean fits = topics.exists(origin) && topics.partitions(origin.topic()) == count;
+        if (key == null || count == 1) return fits ? origin.partition() : (int) (record.stored().offset() % count);
+        if (request.partitioner() != null) return request.partitioner().partition(key, count);
+        boolean mayStay = fits && !request.has(Option.BY_KEY);
+        if (mayStay && origin.topic().equals(target)) return origin.partition();
+
+        Finding found = findings.computeIfAbsent(target, survey::of);
+        if (found.doubt() == null) {
+            notes.add("Keys are placed by the partitioner '" + found.partitioner() + "', as in " + target + ".");
+            return found.partitioner().partition(key, count);
+        }
+        warnings.add("The partitioner of " + target + " is unknown, because " + found.doubt() + ". Keys "
+                + (mayStay ? "keep their partition numbers" : "are placed by '" + found.partitioner() + "'")
+                + ", and may end up in two partitions. Name the partitioner (--partitioner).");
+        return mayStay ? origin.partition() : found.partitioner().partition(key, count);
     }
 
-    /// Whether the default partitioner of Java's client or of librdkafka would choose the same partition today.
-    boolean isWhereKeyHashes(ReplayRecord record) {
+    /// Whether the default partitioner of any client would choose this partition today.
+    boolean isWhereKeyHashes(ReplayRecord record, TopicPartition chosen) {
         byte[] key = record.content().key();
-        if (key == null) return true;
-        int count = partitions(target(record));
-        int partition = partition(record);
-        var crc = new CRC32();
-        crc.update(key);
-        return partition == Murmur2.partition(key, count) || partition == crc.getValue() % count;
-    }
-
-    /// Returns 0 for a topic that does not exist, is internal, or is hidden from the caller.
-    int partitions(String topic) {
-        if (partitionCounts.size() > TOPICS_MAX) {
-            throw new ReplayFailure("The dead letters name more than " + TOPICS_MAX + " topics. Choose fewer offsets.");
-        }
-        return partitionCounts.computeIfAbsent(topic, this::lookUpPartitions);
-    }
-
-    private int lookUpPartitions(String name) {
-        if (!name.matches("[\\w.-]{1,249}") || name.equals(request.journal())) return 0;
-        try {
-            MetadataResponse.Topic topic = admin.topic(name);
-            return topic == null || topic.isInternal() ? 0 : topic.partitions().size();
-        } catch (Refused e) {
-            if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED || e.code() == Errors.INVALID_TOPIC_EXCEPTION) return 0;
-            throw e;
-        }
-    }
-
-    /// Returns false if the caller may not read the topic's settings.
-    boolean isCompacted(String topic) {
-        return compacted.computeIfAbsent(topic, _ -> admin.configs(Admin.TOPIC, List.of(topic), List.of(CLEANUP))
-                .getOrDefault(topic, List.of()).stream()
-                .anyMatch(each -> each.value() != null && each.value().contains("compact")));
+        return key == null
+                || !KeyPartitioner.explaining(key, chosen.partition(), topics.partitions(chosen.topic())).isEmpty();
     }
 }

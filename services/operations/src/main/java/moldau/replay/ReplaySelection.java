@@ -36,6 +36,7 @@ final class ReplaySelection {
     /// The first and the last chosen offset of each partition.
     final Map<Integer, Long> firsts = new TreeMap<>();
     final Map<Integer, Long> lasts = new HashMap<>();
+    ReplayCompression compression = ReplayCompression.NONE;
 
     private final ReplayRequest request;
     private final ReplayRouting routing;
@@ -70,7 +71,7 @@ final class ReplaySelection {
     void consider(Received stored) {
         hasSeenRecord = true;
         ReplayRecord record = ReplayRecord.of(stored);
-        hasSeenLetter |= record.letter() != null;
+        hasSeenLetter = hasSeenLetter || record.seemsDeadLetter();
         String target = record.letter() != null || takesPlainRecords ? routing.target(record) : null;
         boolean wasSent = target != null && !request.has(Option.AGAIN) && journal.wasSent(record.sentTo(target));
         if (wasSent) remember(record);
@@ -92,9 +93,12 @@ final class ReplaySelection {
         boolean isCopy = target.equals(request.topic()) && ReplayMark.of(record.stored()).startsWith(target + "/");
         if (isCopy && !request.isOfOneRecord()) return Remark.COPY;
         if (recent.contains(failed(record))) return Remark.DUPLICATE;
-        if (routing.partitions(target) == 0) return Remark.UNKNOWN_TARGET;
+        if (routing.topics.partitions(target) == 0) return Remark.UNKNOWN_TARGET;
         if (record.isLost()) return Remark.LOST;
-        return record.content().key() == null && routing.isCompacted(target) ? Remark.NO_KEY : null;
+        if (record.content().key() == null && routing.topics.isCompacted(target)) return Remark.NO_KEY;
+        Remark ofCommit = routing.doubtOfCommit(record);
+        if (ofCommit == Remark.ABORTED || ofCommit == Remark.UNDECIDED) return ofCommit;
+        return !request.has(Option.AGAIN) && journal.mayHaveForgotten(record.stored()) ? Remark.FORGOTTEN : null;
     }
 
     private void choose(ReplayRecord record, String target) {
@@ -106,8 +110,11 @@ final class ReplaySelection {
         counts.merge(partition, 1L, Long::sum);
         firsts.putIfAbsent(stored.partition(), stored.offset());
         lasts.put(stored.partition(), stored.offset());
+        compression = compression.fitting(record.content(), routing.topics.batchBytesMax(target));
         if (record.mayLackParts()) remark(Remark.NO_HEADERS, stored);
-        if (!routing.isWhereKeyHashes(record)) remark(Remark.KEY_ELSEWHERE, stored);
+        if (routing.doubtOfCommit(record) != null) remark(Remark.UNCHECKED, stored);
+        if (request.has(Option.KEEP_TIME) && routing.firstTimestampMs(record) < 0) remark(Remark.NO_TIME, stored);
+        if (!routing.isWhereKeyHashes(record, partition)) remark(Remark.KEY_ELSEWHERE, stored);
         if (samples.size() == SAMPLES) return;
         samples.add(new ReplayPlan.Sample(stored.partition(), stored.offset(), partition,
                 excerpt(record.content().key()), excerpt(record.content().value())));

@@ -6,25 +6,36 @@ import java.util.Map;
 
 /// Counts the records that deserve a remark, and keeps an example of each kind.
 final class ReplayTally {
-    enum Remark {
-        SENT_BEFORE(false, "Skipped, because an earlier replay sent them"),
-        COPY(false, "Skipped, because they are the copies that an earlier replay wrote"),
-        DUPLICATE(false, "Skipped, because an earlier dead letter is about the same record"),
-        NO_HEADERS(false, "Sent without headers, because the dead letter has none and the original cannot be read"),
-        KEY_ELSEWHERE(false, "Sent to their old partition, although their key now hashes to another. If partitions"
-                + " were added, choose partitions by key (--by-key)"),
-        NO_TARGET(true, "Not sent, because no dead-letter header names their topic. Name a target (--to)"),
-        UNKNOWN_TARGET(true, "Not sent, because their topic does not exist or is closed to you. Name a target (--to)"),
-        LOST(true, "Not sent, because the dead letter has no copy, and the original is deleted, closed to you, or"
-                + " newer than the letter"),
-        NO_KEY(true, "Not sent, because they have no key and the target is compacted"),
-        TOO_LARGE(true, "Not sent, because they exceed max.message.bytes or max.request.size");
+    /// A warning is about records that are sent, and a problem about chosen records that are not.
+    enum Kind { NOTE, WARNING, PROBLEM }
 
-        private final boolean isProblem;
+    enum Remark {
+        SENT_BEFORE(Kind.NOTE, "Skipped, because an earlier replay sent them"),
+        COPY(Kind.NOTE, "Skipped, because they are the copies that an earlier replay wrote"),
+        DUPLICATE(Kind.NOTE, "Skipped, because an earlier dead letter is about the same record"),
+        ABORTED(Kind.NOTE, "Skipped, because their transaction was aborted"),
+        NO_HEADERS(Kind.NOTE, "Sent without headers, because the dead letter has none and the original cannot be read"),
+        KEY_ELSEWHERE(Kind.NOTE, "Sent to their old partition, although their key now hashes to another. If partitions"
+                + " were added, choose partitions by key (--by-key)"),
+        UNCHECKED(Kind.WARNING, "Sent although they may belong to an aborted transaction, because the original is"
+                + " deleted, unavailable or closed to you"),
+        NO_TIME(Kind.WARNING, "Sent with the dead letter's timestamp, because the original cannot be read"),
+        NO_TARGET(Kind.PROBLEM, "Not sent, because no dead-letter header names their topic. Name a target (--to)"),
+        UNKNOWN_TARGET(Kind.PROBLEM,
+                "Not sent, because their topic does not exist or is closed to you. Name a target (--to)"),
+        LOST(Kind.PROBLEM, "Not sent, because the dead letter has no copy, and the original is deleted, closed to you,"
+                + " or newer than the letter"),
+        UNDECIDED(Kind.PROBLEM, "Not sent yet, because a transaction at or before their original is still open"),
+        FORGOTTEN(Kind.PROBLEM, "Not sent, because the journal's oldest entries are deleted, so an earlier replay may"
+                + " have sent them. Choose those that it has not (-o), and add --again"),
+        NO_KEY(Kind.PROBLEM, "Not sent, because they have no key and the target is compacted"),
+        TOO_LARGE(Kind.PROBLEM, "Not sent, because they exceed max.message.bytes or max.request.size");
+
+        private final Kind kind;
         private final String text;
 
-        Remark(boolean isProblem, String text) {
-            this.isProblem = isProblem;
+        Remark(Kind kind, String text) {
+            this.kind = kind;
             this.text = text;
         }
     }
@@ -41,12 +52,8 @@ final class ReplayTally {
         return counts.getOrDefault(remark, 0L);
     }
 
-    List<String> notes() {
-        return counts.keySet().stream().filter(each -> !each.isProblem).map(this::sentence).toList();
-    }
-
-    List<String> problems() {
-        return counts.keySet().stream().filter(each -> each.isProblem).map(this::sentence).toList();
+    List<String> sentences(Kind kind) {
+        return counts.keySet().stream().filter(each -> each.kind == kind).map(this::sentence).toList();
     }
 
     private String sentence(Remark remark) {

@@ -2,11 +2,14 @@ package moldau.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,6 +19,10 @@ import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.Producer;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
+import moldau.replay.KeyPartitioner;
 import moldau.replay.ReplayPlan;
 import moldau.wire.batch.Header;
 import org.junit.jupiter.api.Tag;
@@ -122,6 +129,104 @@ class ReplayCommandTest extends CommandsOnNode {
     }
 
     @Test
+    void keysJoinThoseOfTheTargetsProducersAlsoAfterPartitionsWereAdded() {
+        List<String> keys = IntStream.range(0, 120).mapToObj(each -> "customer-" + each).toList();
+        fill("parked", String.join(" 1\n", keys) + " 1\n", "-f", "%k %v\n");
+        for (KeyPartitioner each : KeyPartitioner.values()) {
+            String target = "by-" + each;
+            ok("", "topic", "create", target, "-p", "6");
+            for (int count : List.of(4, 6)) {
+                write(keys.stream().map(key -> bytes(count == 4 ? "old-" + key : key)).map(key ->
+                        new Event(target, each.partition(key, count), count, key, key, List.of()))
+                        .toArray(Event[]::new));
+            }
+            // The later runs find only copies at the ends of the partitions.
+            for (int run = 0; run < 5; run++) {
+                String out = replay(120, "parked", "--to", target, "--again");
+                assertTrue(out.contains("by the partitioner '" + each), out);
+            }
+            assertEquals(240, read(target, "-f", "%k %p\n").lines().distinct().count());
+        }
+    }
+
+    @Test
+    void aPartitionerThatCannotBeFoundIsAskedFor() {
+        fill("lone", "1\n", "-k", "123456789");
+        ok("", "topic", "create", "empty", "-p", "7");
+        assertTrue(ok("", "replay", "lone", "--to", "empty", "--dry-run").contains("partitioner of empty is unknown"));
+        assertFalse(replay(1, "lone", "--to", "empty", "--partitioner", "librdkafka").contains("unknown"));
+        // These are the published check values of CRC-32 and FNV-1a.
+        assertEquals(0xCBF43926L % 7 + "\n", read("empty", "-f", "%p\n"));
+        assertEquals(-(0xbf9cf968 % 1_000), KeyPartitioner.SARAMA.partition(bytes("foobar"), 1_000));
+    }
+
+    @Test
+    void onlyLettersOfCommittedRecordsAreSent() {
+        create("paid");
+        var settings = new HashMap<String, Object>(connection());
+        settings.put("transactional.id", "shop");
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            long offset = 0;
+            for (String each : List.of("aborted", "committed", "open")) {
+                producer.beginTransaction();
+                producer.send(new ProducerRecord<>("paid", 2, "k", each));
+                producer.flush();
+                write(letter("__connect.errors.", "paid", offset, each));
+                offset += 2;
+                if (each.equals("aborted")) producer.abortTransaction();
+                if (each.equals("committed")) producer.commitTransaction();
+            }
+            fails("still open", "replay", "dlq.paid", "--yes");
+            producer.commitTransaction();
+        }
+        ok("", "consume", "paid", "--from-beginning", "--committed", "-n", "2");
+        assertTrue(replay(1, "dlq.paid").contains("transaction was aborted: 1 record"));
+        assertEquals("committed\nopen\n".repeat(2), read("paid", "--committed"));
+        ok("", "topic", "trim", "paid", "--before", "end", "--yes");
+        assertTrue(ok("", "replay", "dlq.paid", "--dry-run").contains("may belong to an aborted transaction"));
+    }
+
+    @Test
+    void aJournalThatHasForgottenRepeatsNothing() {
+        fill("noted", "a\n");
+        fill("sink", "x\n".repeat(10));
+        fails("cannot be the journal", "replay", "noted", "-o", "0", "--journal", "sink", "--yes");
+        ok("", "topic", "create", "by-hand", "--retention", "7d");
+        assertTrue(replay(1, "noted", "--to", "sink", "--journal", "by-hand").contains("retention of by-hand"));
+        ok("", "topic", "trim", "by-hand", "--before", "end", "--yes");
+        fails("oldest entries are deleted", "replay", "noted", "--to", "sink", "--journal", "by-hand", "--yes");
+        assertEquals(11, read("sink").lines().count());
+        replay(1, "noted", "--to", "sink", "--journal", "by-hand", "--again");
+        ok("b\n", "produce", "noted");
+        replay(1, "noted", "--to", "sink", "--journal", "by-hand");
+    }
+
+    @Test
+    void lettersOfAnUnknownLibraryAreNotAppendedToTheirOwnTopic() {
+        fill("mail.DLT", "a\n");
+        fill("failures", "a\n", "-H", "dead-letter-reason=late");
+        for (String each : List.of("mail.DLT", "failures")) fails("--to", "replay", each, "--where", "a", "--yes");
+    }
+
+    @Test
+    void theKeptTimeIsThatOfTheOriginal() {
+        create("timed");
+        write(new Event("timed", 2, 4_711, bytes("k"), bytes("a"), List.of(Header.of("trace", "1"))));
+        write(letter(QUEUE, "timed", 0, "a", Header.of("trace", "1")));
+        replay(1, "dlq.timed", "--keep-time");
+        assertEquals("4711\n4711\n", read("timed", "-f", "%d\n"));
+    }
+
+    @Test
+    void aRecordThatFitsOnlyCompressedIsCompressed() {
+        String line = "x".repeat(3_000_000) + "\n";
+        fill("packed", line, "-z", "lz4", "-X", "max.request.size=4000000");
+        replay(1, "packed", "-o", "0");
+        assertEquals(2 * line.length(), read("packed").length());
+    }
+
+    @Test
     void pipedDeadLettersReturnToTheirPartition() {
         create("piped");
         write(letter(QUEUE, "piped", 0, "a"));
@@ -158,7 +263,8 @@ class ReplayCommandTest extends CommandsOnNode {
 
     @Test
     void aRecordThatIsTooLargeIsReportedAndCanBeSentLater() {
-        fill("large", "a\n" + "x".repeat(5_000) + "\nc\n");
+        String noise = new Random(1).ints(500).mapToObj(Integer::toString).collect(Collectors.joining());
+        fill("large", "a\n" + noise + "\nc\n");
         ok("", "topic", "create", "small", "-p", "1", "-c", "max.message.bytes=1000");
         fails("max.message.bytes", "replay", "large", "--to", "small", "--yes");
         assertEquals("a\nc\n", read("small"));

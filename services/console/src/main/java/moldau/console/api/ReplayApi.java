@@ -11,15 +11,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import moldau.client.Admin;
+import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.JsonBody;
 import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.record.ReadAs;
+import moldau.replay.KeyPartitioner;
 import moldau.replay.RangeReader;
 import moldau.replay.Replay;
 import moldau.replay.ReplayFailure;
@@ -29,8 +33,9 @@ import moldau.replay.ReplayRequest.Option;
 
 /// Sends dead letters back, or other records again, as `moldau replay` does.
 ///
-/// Both routes take `where`, `keyAs`, `valueAs`, `partition`, `offset`, `group`, `to`, `again`, `byKey` and `keepTime`.
-/// The sending one also takes the preview's `before` and `count`, so that it sends only what the user has seen.
+/// Both routes take `where`, `keyAs`, `valueAs`, `partition`, `offset`, `group`, `to`, `again`, `byKey`, `keepTime`,
+/// `partitioner` and `journal`. The sending one also takes the preview's `before` and `count`, so that it sends only
+/// what the user has seen.
 final class ReplayApi {
     /// These time limits stay below the minute after which a page gives up on its request.
     private static final Duration PLANNING_MAX = Duration.ofSeconds(35);
@@ -88,10 +93,13 @@ final class ReplayApi {
         Map<String, ?> answer;
         try (var _ = ReadBudget.SCANS.enter();
                 RecordReader source = cluster.reader(call.memory(), RangeReader.OF_SOURCE);
-                RecordReader lookups = cluster.reader(call.memory(), RangeReader.OF_LOOKUPS)) {
+                RecordReader lookups = cluster.reader(call.memory(), RangeReader.OF_LOOKUPS);
+                RecordReader committed = cluster.lookupReader(call.memory(), RangeReader.OF_COMMITTED)) {
             var search = new RecordSearch(cluster.schemas(), source, terms);
             ReplayRequest request = request(call.part("topic"), given, search);
-            var replay = new Replay(cluster.admin(), ranges(source), ranges(lookups), request, call.charge()::add);
+            var readers = new Replay.Readers(
+                    ranges(source, Read::whole), ranges(lookups, Read::whole), ranges(committed, Read::record));
+            var replay = new Replay(cluster.admin(), readers, request, call.charge()::add);
             answer = step.take(replay, search);
         } catch (ReplayFailure e) {
             throw new Refusal(409, e.getMessage());
@@ -99,9 +107,9 @@ final class ReplayApi {
         SmallAnswer.send(call, answer);
     }
 
-    private static RangeReader ranges(RecordReader reader) {
+    private static RangeReader ranges(RecordReader reader, Function<Read, Received> content) {
         return new RangeReader(reader.consumer(), (timeout, before, taker) -> reader.poll(timeout, each -> {
-            if (each.record().offset() < before) taker.take(each.whole());
+            if (each.record().offset() < before) taker.take(content.apply(each));
         }));
     }
 
@@ -126,7 +134,15 @@ final class ReplayApi {
         if (given.flag("byKey")) options.add(Option.BY_KEY);
         if (given.flag("keepTime")) options.add(Option.KEEP_TIME);
         return new ReplayRequest(topic, from, before, search.wantsAll() ? null : each -> search.found(each) != null,
-                given.text("group", null), given.text("to", null), options, ReplayRequest.DEFAULT_JOURNAL);
+                given.text("group", null), given.text("to", null), options, partitioner(given),
+                given.text("journal", ReplayRequest.DEFAULT_JOURNAL));
+    }
+
+    private static KeyPartitioner partitioner(JsonBody given) {
+        String name = given.text("partitioner", "");
+        KeyPartitioner named = KeyPartitioner.named(name);
+        if (named != null || name.isEmpty()) return named;
+        throw new Refusal(400, "the partitioner must be one of " + List.of(KeyPartitioner.values()));
     }
 
     private static Map<String, ?> shown(ReplayPlan plan, RecordSearch search) {
@@ -137,6 +153,6 @@ final class ReplayApi {
                 "key", Objects.toString(each.key(), ""), "value", Objects.toString(each.value(), ""))).toList();
         return Map.of("count", plan.count(), "before", Positions.text(plan.before()), "samples", samples,
                 "targets", plan.counts().keySet().stream().map(TopicPartition::topic).distinct().toList(),
-                "notes", plan.notes(), "problems", problems);
+                "notes", plan.notes(), "warnings", plan.warnings(), "problems", problems);
     }
 }

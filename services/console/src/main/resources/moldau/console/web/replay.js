@@ -2,7 +2,7 @@
 import { h } from './dom.js';
 import { Refused, post } from './api.js';
 import { moldau, registryOptions } from './commands.js';
-import { change, counted, input } from './change.js';
+import { change, choice, counted, input } from './change.js';
 
 const FLAGS = [
   ['keepTime', '--keep-time', 'Keep timestamps'],
@@ -17,7 +17,10 @@ const VALUES = {
   valueAs: '--value-as',
   group: '--group',
   to: '--to',
+  partitioner: '--partitioner',
+  journal: '--journal',
 };
+const PARTITIONERS = [['', 'automatic'], 'java', 'librdkafka', 'sarama'];
 const COLUMNS = { '--cols': 'minmax(0, 1fr) minmax(0, 1fr) minmax(0, 2fr)' };
 
 const isGiven = (value) => value !== undefined && value !== null && value !== '';
@@ -40,7 +43,7 @@ function planned(plan) {
         row('div.tr.th', ['To', 'Key', 'Value']),
         plan.samples.map((each) => row('div.tr', [each.to, each.key, each.value])),
       ),
-    plan.problems.map((text) => h('p.warn', {}, text)),
+    [...plan.problems, ...plan.warnings].map((text) => h('p.warn', {}, text)),
     h('p.soft', {}, plan.notes.join(' ')),
   ];
 }
@@ -51,6 +54,8 @@ export function replay({ topic, where, partition, offset, keyAs, valueAs, group,
   const isOne = isGiven(offset);
   const condition = input({ value: isOne ? '' : where, placeholder: 'all dead letters' });
   const target = input({ placeholder: isOne ? 'where it came from' : 'where each came from' });
+  const partitioner = choice(PARTITIONERS, '');
+  const journal = input({ placeholder: '_replays' });
   const boxes = FLAGS.map(() => h('input.check', { type: 'checkbox' }));
 
   function request() {
@@ -64,6 +69,8 @@ export function replay({ topic, where, partition, offset, keyAs, valueAs, group,
       valueAs: readAs(valueAs),
       group,
       to: target.value.trim(),
+      partitioner: partitioner.value,
+      journal: journal.value.trim(),
     };
     return Object.fromEntries([
       ...Object.entries(values).filter(([, value]) => isGiven(value)),
@@ -96,6 +103,8 @@ export function replay({ topic, where, partition, offset, keyAs, valueAs, group,
     fields: [
       ...(isOne ? [] : [['Condition', condition]]),
       ['To topic', target],
+      ['Partitioner', partitioner],
+      ['Journal topic', journal],
       ['Options', h('div.ticks', { role: 'group' }, FLAGS.map(([, , label], i) => h('label', {}, boxes[i], label)))],
     ],
     act: 'Send',

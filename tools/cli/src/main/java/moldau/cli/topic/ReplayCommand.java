@@ -24,6 +24,7 @@ import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.replay.KeyPartitioner;
 import moldau.replay.RangeReader;
 import moldau.replay.Replay;
 import moldau.replay.ReplayFailure;
@@ -42,11 +43,12 @@ public final class ReplayCommand {
         Arguments given = Session.read(terminal, RegistryOption.addTo(ReadAsOptions.addTo(Session.grammar(
                 "moldau replay TOPIC [--where condition] [-p partition] [-o offset] [--to topic] [--dry-run | --yes]")
                 .value("--where", "condition", "send only records that match, such as 'total > 100 and key = \"a\"'")
-                .value("-g,--group", "group", "send only the dead letters of this share group or parallel consumer")
+                .value("-g,--group", "group", "send only the dead letters of this group")
                 .value("-p,--partition", "number", "read only this partition")
                 .value("-o,--offset", "offset", "one record, such as 42, or a range: 100:200, 42:end, -10 or @-2h")
                 .value("--to", "topic", "the topic to write to (default: the one that each record came from)")
-                .flag("--by-key", "choose partitions by the key's hash, as Java's producer does")
+                .flag("--by-key", "choose partitions by the key's hash, as the target's producers do")
+                .choice("--partitioner", "java|librdkafka|sarama", "like --by-key, with this client's hash")
                 .flag("--keep-time", "keep the records' timestamps (default: the current time)")
                 .flag("--again", "also send records that an earlier replay has sent")
                 .value("--journal", "topic",
@@ -58,6 +60,7 @@ public final class ReplayCommand {
         for (String each : List.of(ReadAsOptions.KEY, ReadAsOptions.VALUE)) given.require(each, "--where");
         if (given.get("--where", "all").isBlank()) throw given.grammar().misused("--where needs a condition");
         Span span = Span.parse(given.get("--offset", "start"), System.currentTimeMillis(), given.grammar());
+        span.refuseDoubtfulUnits();
         return Session.run(terminal, given, topic, cluster -> {
             try {
                 return replay(terminal, given, cluster, topic, span);
@@ -75,8 +78,10 @@ public final class ReplayCommand {
         var decoding = new Decoding(terminal, given, cluster, Decoding.Use.SEARCH);
         ReplayRequest request = request(given, cluster.admin(), topic, span, decoding);
         try (Consumer source = cluster.consumer(RangeReader.OF_SOURCE);
-                Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS)) {
-            var replay = new Replay(cluster.admin(), RangeReader.of(source), RangeReader.of(lookups), request, _ -> {});
+                Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS);
+                Consumer committed = cluster.consumer(RangeReader.OF_COMMITTED)) {
+            var replay = new Replay(cluster.admin(), new Replay.Readers(
+                    RangeReader.of(source), RangeReader.of(lookups), RangeReader.of(committed)), request, _ -> {});
             ReplayPlan plan = replay.plan(() -> {});
             decoding.explain();
             print(terminal.out(), plan);
@@ -113,7 +118,8 @@ public final class ReplayCommand {
         if (given.has("--keep-time")) options.add(Option.KEEP_TIME);
         Predicate<Received> condition = given.has("--where") ? record -> decoding.apply(record) != null : null;
         return new ReplayRequest(topic, from, before, condition, given.get("--group", null), given.get("--to", null),
-                options, given.get("--journal", ReplayRequest.DEFAULT_JOURNAL));
+                options, KeyPartitioner.named(given.get("--partitioner", "")),
+                given.get("--journal", ReplayRequest.DEFAULT_JOURNAL));
     }
 
     private static void print(PrintStream out, ReplayPlan plan) {
@@ -134,12 +140,14 @@ public final class ReplayCommand {
         }
         for (String each : plan.problems()) out.println(each);
         for (String each : plan.notes()) out.println(Printable.escape(each));
+        for (String each : plan.warnings()) out.println(Printable.escape(each));
         if (plan.sentBefore() > 0) out.println("Add --again to repeat what was sent before.");
         out.flush();
     }
 
     private static List<String> send(Terminal terminal, ClusterClients cluster, Replay replay) {
         cluster.prefer("max.request.size", REQUEST_BYTES);
+        cluster.prefer("compression.type", replay.compression());
         try (Stopping stopping = Stopping.onSignal(); Producer producer = cluster.producer(Replay.PRODUCER_SETTINGS)) {
             try {
                 return replay.send(producer, stopping::isAsked);

@@ -1,0 +1,90 @@
+package moldau.replay;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+
+/// Finds the partitioner of a topic's producers from the places of its newest keys. Older keys may have been written
+/// before partitions were added, and the copies of a replay show only what that replay assumed.
+final class PartitionerSurvey {
+    private static final int PARTITIONS_MAX = 24;
+    private static final int KEYS = 48;
+    /// How far from its end a partition is searched for records that are not copies, step by step.
+    private static final List<Integer> DEPTHS = List.of(KEYS, 1_000, 20_000);
+    /// A few records may have been written by hand, with another client.
+    private static final double SHARE_MIN = 0.9;
+    /// The odds against a partitioner that explains the keys by chance.
+    private static final double ODDS_MIN = 1_000;
+
+    /// @param partitioner the best guess if there is a doubt
+    /// @param doubt why the partitioner is not known; null if it is
+    record Finding(KeyPartitioner partitioner, String doubt) {}
+
+    private record Key(int hash, int partition, List<KeyPartitioner> explainedBy) {}
+
+    private final Admin admin;
+    private final RangeReader reader;
+
+    PartitionerSurvey(Admin admin, RangeReader committed) {
+        this.admin = admin;
+        this.reader = committed;
+    }
+
+    Finding of(String topic) {
+        try {
+            List<TopicPartition> partitions = admin.partitions(topic);
+            return judge(newestKeys(partitions), partitions.size());
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
+            return new Finding(KeyPartitioner.JAVA, "you may not read it");
+        }
+    }
+
+    private static Finding judge(List<Key> keys, int partitions) {
+        if (keys.isEmpty()) return new Finding(KeyPartitioner.JAVA, "its producers have left no keys to compare");
+        List<KeyPartitioner> fitting = Stream.of(KeyPartitioner.values()).filter(each ->
+                keys.stream().filter(key -> key.explainedBy.contains(each)).count() >= SHARE_MIN * keys.size())
+                .toList();
+        if (fitting.isEmpty()) return new Finding(KeyPartitioner.JAVA, "no known one fits its newest keys");
+        boolean isCertain = fitting.size() == 1 && Math.pow(partitions, SHARE_MIN * keys.size()) >= ODDS_MIN;
+        return new Finding(fitting.getFirst(), isCertain ? null : "it has too few keys");
+    }
+
+    private List<Key> newestKeys(List<TopicPartition> partitions) {
+        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = reader.consumer().endOffsets(partitions);
+        var writtenMs = new HashMap<Key, Long>();
+        // The last partitions are the newest, so they have the fewest keys of an earlier partition count.
+        partitions.reversed().stream().filter(each -> starts.get(each) < ends.get(each)).limit(PARTITIONS_MAX)
+                .forEach(each -> writtenMs.putAll(lastKeys(each, starts.get(each), ends.get(each), partitions.size())));
+        return writtenMs.keySet().stream().sorted(Comparator.comparing(writtenMs::get, Comparator.reverseOrder()))
+                .limit(KEYS).toList();
+    }
+
+    /// Returns the last keys of a partition with their timestamps.
+    private Map<Key, Long> lastKeys(TopicPartition partition, long start, long end, int count) {
+        var keys = new LinkedHashMap<Key, Long>();
+        long before = end;
+        for (int depth : DEPTHS) {
+            long from = Math.max(start, end - depth);
+            reader.read(partition, from, before, () -> false, record -> {
+                // librdkafka spreads empty keys at random.
+                if (record.key() == null || record.key().length == 0 || !ReplayMark.of(record).isEmpty()) return;
+                keys.putLast(new Key(Arrays.hashCode(record.key()), record.partition(),
+                        KeyPartitioner.explaining(record.key(), record.partition(), count)), record.timestampMs());
+                if (keys.size() > KEYS) keys.pollFirstEntry();
+            });
+            if (!keys.isEmpty()) break;
+            before = from;
+        }
+        return keys;
+    }
+}
