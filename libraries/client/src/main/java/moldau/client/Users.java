@@ -57,7 +57,8 @@ public final class Users {
     public Map<String, Map<ScramMechanism, Integer>> describe(List<String> users) {
         var asked = new ArrayList<DescribeUserScramCredentialsRequest.User>();
         for (String each : users) asked.add(new DescribeUserScramCredentialsRequest.User(each));
-        var answer = links.askAny(new DescribeUserScramCredentialsRequest(users.isEmpty() ? null : asked),
+        // Null means all users too, but Apache Kafka never answers it to a caller who is not authorized.
+        var answer = links.askAny(new DescribeUserScramCredentialsRequest(asked),
                 DescribeUserScramCredentialsResponse.class);
         Refused.check(answer.errorCode(), "users", answer.errorMessage());
         var found = new TreeMap<String, Map<ScramMechanism, Integer>>();

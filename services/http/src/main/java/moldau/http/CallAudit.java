@@ -39,6 +39,7 @@ public final class CallAudit {
     private Activity activity = Activity.ACCESS;
     private Resource resource = Resource.CLUSTER;
     private boolean onlyIfFailed;
+    private boolean isLeftToBrokers;
     private boolean isRecorded;
 
     CallAudit(Request request, ServiceContext context) {
@@ -130,9 +131,10 @@ public final class CallAudit {
     }
 
     /// Leaves the audit of a successful change to the broker that handles the Kafka request, provided that its entry
-    /// would name the caller.
+    /// would name the caller. The request is then recorded as an access, so that its route can be searched for and the
+    /// change counts once.
     void leaveToBrokers() {
-        onlyIfFailed = audit.isOn() && brokersKnowCaller.getAsBoolean();
+        isLeftToBrokers = audit.isOn() && brokersKnowCaller.getAsBoolean();
     }
 
     /// Suppresses the audit entry for a refused request that a page sends automatically, without an action of the user.
@@ -174,7 +176,8 @@ public final class CallAudit {
             case READ, WRITE -> isFirstUse(List.of(principal, operation, resource, isSuccess));
             default -> !isSuccess || !onlyIfFailed;
         };
-        if (isDue) audit.record(new AuditEntry(actor(), activity, operation, resource, outcome));
+        Activity recorded = isLeftToBrokers && isSuccess && activity.isChange() ? Activity.ACCESS : activity;
+        if (isDue) audit.record(new AuditEntry(actor(), recorded, operation, resource, outcome));
     }
 
     private static Outcome outcome(int status) {

@@ -234,7 +234,8 @@ final class ClusterApi {
     private Quorum.Status quorum() {
         if (views.outage().hasNoController()) return null;
         try {
-            return cluster.admin().quorum().describe();
+            // Apache Kafka's controller logs each refusal as an error, and pages ask every few seconds.
+            return cluster.mayDescribe() ? cluster.admin().quorum().describe() : null;
         } catch (Refused e) {
             return null;
         }

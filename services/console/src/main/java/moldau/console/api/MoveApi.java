@@ -68,6 +68,8 @@ final class MoveApi {
     }
 
     private Map<String, Object> progress() {
+        // Apache Kafka's controller would log the refusal as an error.
+        if (!cluster.mayDescribe()) return Map.of("denied", CallerClients.NEEDS_DESCRIBE);
         Admin admin = cluster.admin();
         var moving = admin.replicas().moving();
         Map<TopicPartition, Map<Integer, Long>> sizes = ReplicaCensus.sizes(admin, moving.keySet());

@@ -1,10 +1,8 @@
 package moldau.console.api;
 
 import static moldau.http.CallerClients.explained;
-import static moldau.http.CallerClients.ifAllowed;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.audit.AuditEntry.Activity;
@@ -35,11 +33,8 @@ public final class RecoveryApi {
 
     /// Adds the state of a node's scheduled backups, for callers who may describe the cluster.
     public static Routes answerBackups(Routes routes, CallerClients cluster, Supplier<Map<String, Object>> backups) {
-        return routes.get("/api/backups", explained(call -> SmallAnswer.send(call, ifAllowed(() -> {
-            // Brokers refuse this request without the Describe permission on the cluster.
-            cluster.admin().users().describe(List.of());
-            return backups.get();
-        }))));
+        return routes.get("/api/backups", explained(call -> SmallAnswer.send(call,
+                cluster.mayDescribe() ? backups.get() : Map.of("denied", CallerClients.NEEDS_DESCRIBE))));
     }
 
     private void list(Call call) throws IOException {

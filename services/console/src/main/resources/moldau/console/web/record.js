@@ -9,6 +9,9 @@ import { skipRecord } from './record-skip.js';
 import { replay } from './replay.js';
 import { FORMATS, exactly, isNested } from './schema-text.js';
 
+// A longer name would leave too little room for the values beside it.
+const SHORT_HEADER_NAME = 14;
+
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
 export const text = (part) =>
   part === null ? '' : typeof part === 'string' ? part : (part.text ?? part.hex);
@@ -213,7 +216,7 @@ export function whole(topic, record, sameKey) {
       {},
       h('div.head', {}, h('h3', {}, 'Headers'), h('span.faint', {}, record.tooLarge ? 'not read' : fmt.int(headers.length))),
       h(
-        'dl.facts.mono',
+        headers.some(([name]) => name.length > SHORT_HEADER_NAME) ? 'dl.facts.mono.stacked' : 'dl.facts.mono',
         {},
         headers.map(([a, b]) => [h('dt', {}, a), h('dd.with-lines', {}, b)]),
       ),

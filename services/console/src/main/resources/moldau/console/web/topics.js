@@ -127,6 +127,7 @@ function filter() {
   if (!list) return;
   const word = $('q').value.trim().toLowerCase();
   const of = (t) => (by === 'keep' ? (t.policy === 'compact' ? -2 : keepMs(t)) : t[by]);
+  $('rows').style.setProperty('--longest-name', topics.reduce((most, t) => Math.max(most, t.name.length), 0));
   shown = topics
     .filter((t) => (word ? t.name.toLowerCase().includes(word) : showsStreams || !t.streams))
     .sort((a, b) => {
