@@ -9,7 +9,6 @@ import moldau.wire.batch.ProducerReset;
 final class ProducerReplay {
     private final LogView view;
     private final long[] snapshots;
-    private final long cleanEnd;
     private final long passedBefore;
     private final long expiredMs;
     private final Producers producers = new Producers();
@@ -17,6 +16,7 @@ final class ProducerReplay {
     /// The segment that is being read; -1 before the snapshot was.
     private int at = -1;
     private int position;
+    private long cleanEnd;
 
     /// On the log's loop.
     ProducerReplay(LogView view) {
@@ -43,6 +43,11 @@ final class ProducerReplay {
                 then.accept(replay.producers());
             }
         };
+    }
+
+    /// The log is going to end at `end`, and will not be compacted beyond. Before the first piece.
+    void forTruncationTo(long end) {
+        cleanEnd = Math.min(cleanEnd, end);
     }
 
     /// Blocks.

@@ -20,6 +20,7 @@ final class TruncationPlan extends LogRead {
             rest = view.open(view.indexOf(offset));
             Truncation.Point point = Truncation.Point.of(rest, bench, offset);
             end = point.end();
+            replay.forTruncationTo(end);
             rest.narrow(bench, point.position(), end);
         }
         if (!replay.readPiece(bench, end)) return false;

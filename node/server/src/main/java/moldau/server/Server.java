@@ -50,6 +50,8 @@ public final class Server implements AutoCloseable {
     private NodeWatch watch;
     /// Null without `moldau.backup.to`.
     private BackupSchedule backups;
+    /// Null until the node is ready, because loading its classes makes the first turns long.
+    private LongTurnLog longTurns;
     private boolean isClosed;
 
     private Server(OsWorld world, Node node, PluginFolder folder) {
@@ -128,7 +130,12 @@ public final class Server implements AutoCloseable {
         if (isSlowToStart()) openEndpoints();
         node.awaitReady();
         openEndpoints();
+        logLongTurns();
         return this;
+    }
+
+    private synchronized void logLongTurns() {
+        if (longTurns == null && !isClosed) longTurns = new LongTurnLog(world, node.containment()).start();
     }
 
     private boolean isSlowToStart() {
@@ -209,6 +216,7 @@ public final class Server implements AutoCloseable {
         if (isClosed) return;
         isClosed = true;
         try {
+            if (longTurns != null) longTurns.close();
             if (backups != null) backups.close();
             if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
@@ -35,6 +36,7 @@ import moldau.base.Task;
 final class OsLoop implements Loop {
     /// All connections read into this one buffer, and gather small writes in it.
     static final int SHARED_BYTES = 64 * 1024;
+    static final long WAITING = 0;
     private static final int TASKS_PER_TURN = 1024;
     private static final int TIMERS_PER_TURN = 1024;
     private static final int TURN_END_ROUNDS = 64;
@@ -65,6 +67,9 @@ final class OsLoop implements Loop {
     private long toWake;
     /// Connections on their way from another loop, which no selector would close if the node stopped now.
     private final Set<SocketChannel> arriving = ConcurrentHashMap.newKeySet();
+    /// The number of the turn that is running, or [#WAITING]. A [LongTurnWatch] reads it.
+    private final AtomicLong runningTurn = new AtomicLong(WAITING);
+    private long turns;
     private boolean isWaiting;
     private long wokeNanos = System.nanoTime();
     private long busyNanos;
@@ -237,6 +242,16 @@ final class OsLoop implements Loop {
         return clock.nowNanos();
     }
 
+    /// On any thread.
+    long runningTurn() {
+        return stopping ? WAITING : runningTurn.get();
+    }
+
+    /// On any thread.
+    StackTraceElement[] stack() {
+        return thread.getStackTrace();
+    }
+
     Selector selector() {
         return selector;
     }
@@ -289,10 +304,12 @@ final class OsLoop implements Loop {
             if (hasMail() || stopping) waitMs = 0;
         }
         if (waitMs == 0) {
+            runningTurn.lazySet(++turns);
             selector.selectNow(dispatch);
         } else {
             busyNanos = busyNanos();
             isWaiting = true;
+            runningTurn.lazySet(WAITING);
             // A client's callback may have set the interrupt status, with which no select would ever wait again.
             Thread.interrupted();
             selector.select(dispatch, Math.max(0, waitMs));
@@ -308,7 +325,9 @@ final class OsLoop implements Loop {
     }
 
     private void woke() {
-        if (isWaiting) wokeNanos = System.nanoTime();
+        if (!isWaiting) return;
+        wokeNanos = System.nanoTime();
+        runningTurn.lazySet(++turns);
         isWaiting = false;
     }
 

@@ -324,7 +324,8 @@ public final class BrokerSettings {
     /// Ours, as above.
     public static final Setting<Long> MOLDAU_SCRUB_BYTES_PER_SECOND =
             TABLE.add(ofLong("moldau.scrub.bytes.per.second", 4_194_304).atLeast(0).internal()
-                    .note("Bytes of logs read per second to detect corruption; 0 turns scrubbing off."));
+                    .note("Bytes of logs read per second to detect corruption; 0 turns scrubbing off. Unless it"
+                            + " is set, a broker reads faster if a round would not end in time."));
 
     /// Ours, as the next three: what a node warns of, and whom. The address is a secret, as those of chats are.
     public static final Setting<Secret> MOLDAU_WARNINGS_URL =

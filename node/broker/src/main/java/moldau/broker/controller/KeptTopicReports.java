@@ -20,6 +20,7 @@ import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopicIndex;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
@@ -50,7 +51,10 @@ public final class KeptTopicReports implements Component {
     private final LongSupplier brokerEpoch;
     private final IntSupplier freePercent;
     private final Seldom logged;
-    /// The deleted topics that need no further report. Only one job at a time uses the set.
+    private final KeptTopicIndex counted = new KeptTopicIndex();
+    /// Only one job at a time uses this index and the set.
+    private final KeptTopicIndex surveyed = new KeptTopicIndex();
+    /// The deleted topics that need no further report.
     private final Set<KeptTopic> settled = new HashSet<>();
     private volatile int keptCount;
     private volatile long purgedCount;
@@ -72,13 +76,13 @@ public final class KeptTopicReports implements Component {
 
     @Override
     public void applied(ClusterDelta delta) {
-        if (delta.configs().contains(KeptTopics.RESOURCE)) count(KeptTopics.all(delta.after()));
+        if (delta.configs().contains(KeptTopics.RESOURCE)) count(counted.at(delta.after()));
         if (!isBusy) scheduleSurvey();
     }
 
-    private void count(List<KeptTopic> kept) {
-        keptCount = kept.size();
-        List<KeptTopic> surplus = KeptTopics.surplus(kept);
+    private void count(KeptTopicIndex kept) {
+        keptCount = kept.count();
+        List<KeptTopic> surplus = kept.surplus();
         if (surplus.isEmpty() || !logged.isDue("surplus")) return;
         LOG.warn("More than {} deleted topics or {} of their partitions are kept. The oldest are purged early,"
                 + " beginning with {}", KeptTopics.TOPICS_MAX, KeptTopics.PARTITIONS_MAX, surplus.getFirst().name());
@@ -128,7 +132,7 @@ public final class KeptTopicReports implements Component {
     }
 
     private void gather(ClusterImage image, long epoch, int percent, List<KeptReport> to) {
-        List<KeptTopic> kept = KeptTopics.all(image);
+        List<KeptTopic> kept = surveyed.at(image).all();
         for (KeptTopic each : logs.topicsToPurge(kept, percent)) to.add(about(each).withNeedsSpace(true));
         settled.retainAll(new HashSet<>(kept));
         for (KeptTopic each : kept) {

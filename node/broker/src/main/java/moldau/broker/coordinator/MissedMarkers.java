@@ -3,10 +3,8 @@ package moldau.broker.coordinator;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -16,6 +14,7 @@ import moldau.log.Origin;
 import moldau.log.Producers;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopicIndex;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.state.transaction.Prepared;
@@ -41,7 +40,7 @@ public final class MissedMarkers implements Component {
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
     private final Set<KeptReport> unsent = new LinkedHashSet<>();
-    private Map<String, List<KeptTopic>> keptByName = Map.of();
+    private final KeptTopicIndex kept = new KeptTopicIndex();
     private boolean isInFlight;
     /// Apache Kafka's controller stores no outcomes, and transactions must not wait for it.
     private boolean isControllerForeign;
@@ -57,7 +56,7 @@ public final class MissedMarkers implements Component {
     public void applied(ClusterDelta delta) {
         if (!delta.configs().contains(KeptTopics.RESOURCE)) return;
         isControllerForeign = false;
-        keptByName = KeptTopics.all(delta.after()).stream().collect(Collectors.groupingBy(KeptTopic::name));
+        kept.at(delta.after());
         for (Uuid id : delta.topics()) {
             TopicImage topic = delta.after().topic(id);
             if (topic == null || !KeptTopics.hasOutcomes(delta.after(), id)) continue;
@@ -70,12 +69,12 @@ public final class MissedMarkers implements Component {
     /// Whether every kept topic that the transaction may have written to has its outcome. If not, the controller is
     /// asked to store the outcome, and the caller asks again later.
     boolean areStored(Prepared transaction) {
-        if (keptByName.isEmpty() || isControllerForeign) return true;
+        if (kept.count() == 0 || isControllerForeign) return true;
         var value = transaction.value();
         boolean areStored = true;
         for (var participant : transaction.participants()) {
             boolean isNameTaken = shard.image().topic(participant.topic()) != null;
-            for (KeptTopic topic : keptByName.getOrDefault(participant.topic(), List.of())) {
+            for (KeptTopic topic : kept.named(participant.topic())) {
                 boolean isLater = value.transactionStartTimestampMs() > topic.deletedWallMs() + CLOCK_SKEW_MS;
                 if (isNameTaken && isLater) continue;
                 if (KeptTopics.hasOutcome(shard.image(), topic, value.producerId())) continue;

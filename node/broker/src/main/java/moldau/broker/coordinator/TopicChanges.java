@@ -38,8 +38,8 @@ record TopicChanges(Set<String> names, Set<String> deleted, boolean otherNames) 
 
     /// Whether a topic that could be undeleted is now gone for good.
     static boolean hasPurged(ClusterDelta delta) {
-        return delta.configs().contains(KeptTopics.RESOURCE) && KeptTopics.all(delta.before()).stream()
-                .anyMatch(each -> !KeptTopics.isLiveOrKept(delta.after(), each.id()));
+        return KeptTopics.changed(delta.before(), delta.after()).stream()
+                .anyMatch(each -> !KeptTopics.isLiveOrKept(delta.after(), each));
     }
 
     boolean isEmpty() {

@@ -1,7 +1,6 @@
 package moldau.broker.coordinator;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
@@ -9,6 +8,7 @@ import moldau.broker.partition.Shard;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.KeptTopic;
+import moldau.state.cluster.KeptTopicIndex;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -19,9 +19,7 @@ import moldau.wire.Uuid;
 /// The cluster's topics as a shard has them now.
 final class TopicsOfShard implements Topics {
     private final Shard shard;
-    /// The kept topics by name, as of `keptVersion`. One request can name thousands, and the image has no such index.
-    private Map<String, Uuid> keptIds = Map.of();
-    private long keptVersion = Long.MIN_VALUE;
+    private final KeptTopicIndex kept = new KeptTopicIndex();
 
     TopicsOfShard(Shard shard) {
         this.shard = shard;
@@ -55,12 +53,8 @@ final class TopicsOfShard implements Topics {
     public Uuid lastId(String name) {
         Uuid id = id(name);
         if (!id.isZero()) return id;
-        if (keptVersion != version()) {
-            keptVersion = version();
-            keptIds = new HashMap<>();
-            for (KeptTopic each : KeptTopics.all(shard.image())) keptIds.put(each.name(), each.id());
-        }
-        return keptIds.getOrDefault(name, Uuid.ZERO);
+        List<KeptTopic> named = kept.at(shard.image()).named(name);
+        return named.isEmpty() ? Uuid.ZERO : named.getLast().id();
     }
 
     @Override

@@ -3,6 +3,7 @@ package moldau.broker.partition;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import moldau.base.Guard;
 import moldau.base.LogDir;
 import moldau.base.Task;
 import moldau.log.LogRead;
@@ -39,6 +40,11 @@ public final class LogReads {
 
     /// @param isWanted is asked after each piece
     public void run(Partition partition, LogRead read, BooleanSupplier isWanted, Ended ended) {
+        run(partition, read, isWanted, shard.guard(partition), ended);
+    }
+
+    /// @param ofRead hears of a failure, which may be that of the partition's copy in another directory
+    public void run(Partition partition, LogRead read, BooleanSupplier isWanted, Guard ofRead, Ended ended) {
         boolean[] isDone = {false};
         var lane = new Lane(partition.directory(), read.getClass());
         shard.work().run(lane, () -> isDone[0] = read.run(), shard.loop(), failure -> {
@@ -46,10 +52,10 @@ public final class LogReads {
             shard.writeGathered();
             boolean counts = !partition.isGone() && read.isCurrent() && isWanted.getAsBoolean();
             if (counts && failure == null && !isDone[0]) {
-                run(partition, read, isWanted, ended);
+                run(partition, read, isWanted, ofRead, ended);
                 return;
             }
-            shard.guard(partition).run(() -> {
+            ofRead.run(() -> {
                 if (counts && failure != null) throw failure;
                 if (counts) read.finish();
                 mayGoOn[0] = !partition.isGone();

@@ -435,8 +435,9 @@ public final class AssignedPartitions {
             if (resource.type() == ConfigResource.TOPIC) retune(delta.after().topic(resource.name()), delta.after());
         }
         if (allTopics) for (var entry : delta.after().topics()) retune(entry.getValue(), delta.after());
+        ClusterImage before = shard.image();
         shard.image(delta.after(), change.end());
-        if (registered) opener.kept().sweep(nodeId, shard, shards, delta.after());
+        if (registered) opener.kept().sweep(nodeId, shard, shards, before, delta.after());
         listener.applied(delta);
         changes.poll();
         change.applied().run();

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicReference;
 import moldau.base.Disk;
 import moldau.base.LogDir;
@@ -51,6 +52,8 @@ public final class KeptLogs {
     private final ReplicaPlaces places;
     private final LogOpener.Failures failures;
     private final NavigableMap<Key, Entry> entries = new ConcurrentSkipListMap<>();
+    /// The entries that the next sweep looks at. All others are of topics that the last one found kept.
+    private final Set<Key> unswept = new ConcurrentSkipListSet<>();
     /// Logs that were given up, and whose files are being removed.
     private final Set<Entry> leaving = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Seen> newest = new AtomicReference<>(new Seen(ClusterImage.EMPTY, -1));
@@ -95,8 +98,9 @@ public final class KeptLogs {
     }
 
     private void add(Entry entry) {
-        entries.put(new Key(entry.log.topicId(), entry.log.partition().partition(), places.indexOf(entry.directory)),
-                entry);
+        var key = new Key(entry.log.topicId(), entry.log.partition().partition(), places.indexOf(entry.directory));
+        entries.put(key, entry);
+        unswept.add(key);
     }
 
     private NavigableMap<Key, Entry> of(Uuid topicId, int index) {
@@ -249,10 +253,19 @@ public final class KeptLogs {
 
     /// Removes the shard's kept logs that will never be opened again. On the shard's loop.
     ///
+    /// @param before the shard's previous image
     /// @param image no older than this broker's registration
-    void sweep(int nodeId, Shard shard, Shards shards, ClusterImage image) {
-        entries.forEach((key, entry) -> {
-            if (shards.of(key.topicId, key.index) != shard || KeptTopics.has(image, key.topicId)) return;
+    void sweep(int nodeId, Shard shard, Shards shards, ClusterImage before, ClusterImage image) {
+        for (Uuid id : KeptTopics.changed(before, image)) {
+            unswept.addAll(entries.subMap(new Key(id, 0, 0), new Key(id, Integer.MAX_VALUE, 0)).keySet());
+        }
+        List.copyOf(unswept).forEach(key -> {
+            if (shards.of(key.topicId, key.index) != shard) return;
+            // It leaves the set first, so that an entry which another thread adds now is not missed.
+            unswept.remove(key);
+            Entry entry = entries.get(key);
+            if (entry == null || KeptTopics.has(image, key.topicId)) return;
+            unswept.add(key);
             PartitionImage now = image.partition(key.topicId, key.index);
             if (now != null && now.replicas().has(nodeId) && shard.held(key.topicId, key.index) == null) return;
             Path files = now == null ? entry.log.directory() : discard(entry);
@@ -312,16 +325,20 @@ public final class KeptLogs {
         for (DataDirectory directory : dirs.found()) {
             if (dirs.isOffline(directory.disk().dir())) continue;
             Map<Uuid, Long> sizes = sizes(directory);
+            if (missingBytes(directory, freePercent) <= 0) continue;
             // This comes before the free space is read, so that a removal which ends in between is not missed.
             long soonFree = givenUpBytes(directory, sizes);
-            long missing = directory.disk().totalBytes() / 100 * freePercent - directory.disk().usableBytes();
-            missing -= soonFree;
+            long missing = missingBytes(directory, freePercent) - soonFree;
             for (KeptTopic each : chosen) missing -= sizes.getOrDefault(each.id(), 0L);
             for (KeptTopic each : kept) {
                 if (missing > 0 && sizes.containsKey(each.id()) && chosen.add(each)) missing -= sizes.get(each.id());
             }
         }
         return List.copyOf(chosen);
+    }
+
+    private static long missingBytes(DataDirectory directory, int freePercent) {
+        return directory.disk().totalBytes() / 100 * freePercent - directory.disk().usableBytes();
     }
 
     private long givenUpBytes(DataDirectory directory, Map<Uuid, Long> sizes) {

@@ -7,10 +7,13 @@ import moldau.base.LogDir;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.FutureReplica;
+import moldau.broker.partition.LogReads;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Appended;
 import moldau.log.Log;
+import moldau.log.LogRead;
+import moldau.log.Purges;
 import moldau.log.Removal;
 import moldau.log.Succession;
 
@@ -29,6 +32,8 @@ import moldau.log.Succession;
 /// in use.
 final class LogMove implements FutureReplica {
     enum Phase { OPENING, COPYING, TWIN, LEAVING }
+
+    private static final long NO_CUT = Long.MAX_VALUE;
 
     private final LogMoves moves;
     final Partition partition;
@@ -57,6 +62,8 @@ final class LogMove implements FutureReplica {
     DataDirectory next;
     /// The log's count of purges when the copy got its last piece; -1 before.
     private int purges = -1;
+    /// Where the copy has to be truncated before it takes another piece, or [AssignedPartitions#WHOLE_LOG].
+    private long dueCut = NO_CUT;
 
     LogMove(LogMoves moves, Partition partition, DataDirectory target, Path directory) {
         this.moves = moves;
@@ -114,18 +121,44 @@ final class LogMove implements FutureReplica {
         return copy.endOffset() == partition.log().endOffset();
     }
 
-    /// Cuts what an earlier life copied and the log has no more.
+    /// Finds what an earlier life copied and the log has no more.
     void agree() {
         long common = Succession.commonEnd(copy, partition.log());
-        if (common < copy.endOffset()) remove(copy.truncateTo(common, partition.shard().wallMs()));
-        if (Succession.lacksPast(copy, partition.log())) restartEmpty();
+        if (common < copy.endOffset()) dueCut = common;
+        if (Succession.lacksPast(copy, partition.log())) dueCut = AssignedPartitions.WHOLE_LOG;
+    }
+
+    /// Does as much of a truncation that is due as one turn of the event loop can afford.
+    ///
+    /// @param again runs when the next step can follow
+    /// @return false if there is nothing more to cut; `again` does not run then
+    boolean cutSome(LogReads.Ended again) {
+        if (dueCut == NO_CUT && hasMissedDeletions()) dueCut = AssignedPartitions.WHOLE_LOG;
+        if (dueCut == NO_CUT) return false;
+        Shard shard = partition.shard();
+        if (copy.shortenTowards(dueCut) instanceof Removal removal) {
+            remove(removal);
+            shard.loop().insist(() -> again.ended(true));
+        } else if (copy.truncationRead(dueCut) instanceof LogRead read) {
+            shard.logReads().run(partition, read, () -> !ended, failure -> moves.broken(this, failure), again);
+        } else {
+            if (dueCut == AssignedPartitions.WHOLE_LOG) restartEmpty();
+            else remove(copy.truncateTo(dueCut, shard.wallMs()));
+            dueCut = NO_CUT;
+        }
+        return dueCut != NO_CUT;
+    }
+
+    private boolean hasMissedDeletions() {
+        Purges original = partition.log().purges();
+        return purges != original.count() && copy.purges().mayHaveMissed(original.endOffset());
     }
 
     /// The next piece of the log; null if there is none.
     Disk.Slice piece(int bytesMax) {
         Log log = partition.log();
         cut = false;
-        if (purges != log.purges().count() && copy.purges().mayHaveMissed(log.purges().endOffset())) restartEmpty();
+        if (hasMissedDeletions()) restartEmpty();
         purges = log.purges().count();
         long from = Math.max(copy.endOffset(), log.startOffset());
         return from >= log.endOffset() ? null : log.read(from, bytesMax, true, log.endOffset());
@@ -161,6 +194,7 @@ final class LogMove implements FutureReplica {
 
     /// The copy begins anew at the log's start.
     void restartEmpty() {
+        dueCut = NO_CUT;
         remove(Succession.restart(copy, partition.log(), partition.shard().wallMs()));
     }
 
@@ -219,7 +253,7 @@ final class LogMove implements FutureReplica {
 
     @Override
     public boolean removeSomeOld(long nowMs) {
-        if (copy == null) return false;
+        if (copy == null || dueCut != NO_CUT) return false;
         Succession.follow(copy, partition.log());
         // The copy deletes only what the original has deleted, which may be keeping expired records for a queue.
         Removal removal = copy.removeSomeOld(nowMs, _ -> 0).removal();

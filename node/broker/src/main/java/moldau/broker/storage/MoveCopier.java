@@ -96,6 +96,12 @@ final class MoveCopier {
     }
 
     private void copy(LogMove move) {
+        move.busy = move.cutSome(mayGoOn -> {
+            move.busy = false;
+            if (mayGoOn) step(move);
+            else pause();
+        });
+        if (move.busy) return;
         if (!move.copy.isSettled() || move.copy.wantsFlush(shard.wallMs())) sync(move);
         else proceed(move);
     }

@@ -60,6 +60,8 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private int next;
     private Inspection.Place place = Inspection.Place.START;
     private long roundNanos;
+    /// Of this round.
+    private long bytesPerSecond;
     /// Whether it is time for the next piece of the round.
     private boolean isDue;
     private boolean underWay;
@@ -82,15 +84,27 @@ public final class Scrubber implements Component, Shard.Suspicions {
     /// @param firstMs until the first round
     /// @param roundMs from the beginning of one to that of the next
     /// @param bytesPerSecond that this shard may read; 0: nothing is read but what readers stumbled on
-    public record Pace(long firstMs, long roundMs, long bytesPerSecond) {
+    /// @param isFixed whether the operator has chosen that rate, so that it holds however large the logs are
+    public record Pace(long firstMs, long roundMs, long bytesPerSecond, boolean isFixed) {
         /// The first round begins soon after a start: a node may be started anew before the next is due.
         private static final int FIRST_AFTER = 1_000;
+        /// A shorter interval does not raise the rate further, or it could take all of a disk's bandwidth.
+        private static final long WEEK_MS = 7 * 24 * 3_600_000L;
+        /// The logs grow during a round.
+        private static final double MARGIN = 1.25;
 
         /// @param shards share the rate
         public static Pace of(Settings settings, int shards) {
             long roundMs = settings.get(BrokerSettings.MOLDAU_SCRUB_INTERVAL_MS);
             return new Pace(roundMs / FIRST_AFTER, roundMs,
-                    Math.ceilDiv(settings.get(BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND), shards));
+                    Math.ceilDiv(settings.get(BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND), shards),
+                    settings.isGiven(BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND));
+        }
+
+        /// The rate of a round over so many bytes.
+        long bytesPerSecondFor(long logBytes) {
+            long needed = (long) (MARGIN * logBytes * 1000 / Math.max(roundMs, WEEK_MS));
+            return isFixed ? bytesPerSecond : Math.max(bytesPerSecond, needed);
         }
     }
 
@@ -170,6 +184,8 @@ public final class Scrubber implements Component, Shard.Suspicions {
         for (Partition each : shard.partitions()) all.add(each);
         if (!all.isEmpty()) Collections.rotate(all, random.below(all.size()));
         round = all;
+        bytesPerSecond = pace.bytesPerSecondFor(
+                all.stream().filter(each -> !each.isGone()).mapToLong(each -> each.log().sizeBytes()).sum());
         next = 0;
         place = Inspection.Place.START;
         roundNanos = shard.clock().nowNanos();
@@ -212,10 +228,13 @@ public final class Scrubber implements Component, Shard.Suspicions {
                 place = Inspection.Place.START;
                 continue;
             }
+            long beganNanos = shard.clock().nowNanos();
             run(partition, piece, after -> {
                 if (after == null) next++;
                 place = after == null ? Inspection.Place.START : after;
-                at(piece.stream().mapToLong(Inspection::bytes).sum() * SECOND_NANOS / pace.bytesPerSecond(), this::due);
+                long nanos = piece.stream().mapToLong(Inspection::bytes).sum() * SECOND_NANOS / bytesPerSecond;
+                // The read counts as part of the pause, but a disk that is too slow for the rate still gets some rest.
+                at(Math.max(nanos / 2, nanos - (shard.clock().nowNanos() - beganNanos)), this::due);
                 step();
             });
             return;

@@ -87,7 +87,7 @@ class KeptLogsTest {
     private void beginToRemoveOld(KeptLogs logs, ClusterImage image) {
         var shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
                 Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> fail(why));
-        shard.loop().post(() -> logs.sweep(1, shard, new Shards(new Shard[] {shard}), image));
+        shard.loop().post(() -> logs.sweep(1, shard, new Shards(new Shard[] {shard}), image, image));
         assertTrue(universe.runUntil(() -> !logs.has(OLD.id(), 0), 1_000_000_000L));
     }
 

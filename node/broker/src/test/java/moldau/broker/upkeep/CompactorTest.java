@@ -12,6 +12,7 @@ import java.util.Map;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Task;
+import moldau.base.sim.SimDisk;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
@@ -79,6 +80,7 @@ class CompactorTest {
     private double bytesPerSecond = Double.MAX_VALUE;
     private int threads = 1;
     private int keysMax = 1000;
+    private long deleteDelayMs;
     private long backoffMs = 1_000;
     private long expirationMs = NEVER;
 
@@ -157,8 +159,8 @@ class CompactorTest {
         }
     }
 
-    private static TopicTuning tuning() {
-        LogSettings log = LogSettings.DEFAULT.withCleanup(false, true).withFileDeleteDelayMs(0)
+    private TopicTuning tuning() {
+        LogSettings log = LogSettings.DEFAULT.withCleanup(false, true).withFileDeleteDelayMs(deleteDelayMs)
                 .withCompaction(new LogSettings.Compaction(0.01, 0, Long.MAX_VALUE, 1000));
         return new TopicTuning(log, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
     }
@@ -358,6 +360,31 @@ class CompactorTest {
         life.settingsChanged();
 
         assertEquals(-1, partition.log().producers().epoch(7));
+    }
+
+    @Test
+    void hundredsOfSegmentsAreCompactedInShortTurnsOnADiskWithRoomForAFew() {
+        threads = 0;
+        deleteDelayMs = 60_000;
+        Life life = firstLife();
+        Partition partition = life.await(TOPIC);
+        life.on(() -> {
+            for (int i = 0; i < 300; i++) {
+                partition.append(record("k" + i % 299, "v".repeat(1000)), Origin.CLIENT);
+                life.shard.writeGathered();
+                partition.log().roll(life.shard.wallMs());
+            }
+        });
+        universe.run(5 * SECOND);
+        SimDisk disk = host.disk(DIR);
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes() + 40_000);
+        universe.turnBudget().enforce();
+
+        threads = 1;
+        life.settingsChanged();
+
+        assertEquals(299, offsets(partition).size());
+        assertEquals(Map.of(NAME, 300L), noted());
     }
 
     @Test

@@ -4,10 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.wire.Uuid;
@@ -80,7 +81,13 @@ public final class KeptTopics {
         return name -> image.topic(name) != null || kept.contains(name);
     }
 
-    /// All kept topics, the oldest deletion first.
+    /// The topics that were deleted, undeleted or purged between two images.
+    public static List<Uuid> changed(ClusterImage before, ClusterImage after) {
+        return after.config(RESOURCE).differences(before.config(RESOURCE)).stream()
+                .map(KeptTopics::topicOfKey).filter(Objects::nonNull).toList();
+    }
+
+    /// All kept topics, the oldest deletion first. Whoever asks after each change keeps a [KeptTopicIndex] instead.
     public static List<KeptTopic> all(ClusterImage image) {
         var all = new ArrayList<KeptTopic>();
         below(image, TOPIC).forEach((id, text) -> all.add(KeptTopic.decode(Uuid.parse(id), text)));
@@ -92,10 +99,14 @@ public final class KeptTopics {
     public static List<KeptTopic> surplus(List<KeptTopic> all) {
         long partitions = all.stream().mapToLong(KeptTopic::partitionCount).sum();
         int count = 0;
-        while (all.size() - count > TOPICS_MAX || partitions > PARTITIONS_MAX) {
+        while (areTooMany(all.size() - count, partitions)) {
             partitions -= all.get(count++).partitionCount();
         }
         return all.subList(0, count);
+    }
+
+    static boolean areTooMany(int topics, long partitions) {
+        return topics > TOPICS_MAX || partitions > PARTITIONS_MAX;
     }
 
     /// The partitions as they were at the deletion.
@@ -224,9 +235,9 @@ public final class KeptTopics {
         return OUTCOME + topic.id() + "/" + producerId + "/" + topic.nextLeaderEpoch();
     }
 
-    /// The entries whose keys begin with `prefix`, by the rest of their keys.
+    /// The entries whose keys begin with `prefix`, by the rest of their keys and in their order.
     private static Map<String, String> below(ClusterImage image, String prefix) {
-        var found = new TreeMap<String, String>();
+        var found = new LinkedHashMap<String, String>();
         for (var entries = image.config(RESOURCE).from(prefix); entries.hasNext();) {
             Map.Entry<String, String> each = entries.next();
             if (!each.getKey().startsWith(prefix)) break;

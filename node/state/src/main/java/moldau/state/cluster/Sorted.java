@@ -1,9 +1,11 @@
 package moldau.state.cluster;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -108,6 +110,28 @@ public final class Sorted<K extends Comparable<? super K>, V> implements Iterabl
 
     public void each(BiConsumer<? super K, ? super V> to) {
         for (var entry : this) to.accept(entry.getKey(), entry.getValue());
+    }
+
+    /// The keys that only one of the two maps has, or that have different values, in order. What the maps share is not
+    /// looked at, so this costs what changed between them.
+    public List<K> differences(Sorted<K, V> other) {
+        var keys = new ArrayList<K>();
+        var mine = (Walk<K, V>) iterator();
+        var theirs = (Walk<K, V>) other.iterator();
+        while (mine.hasNext() || theirs.hasNext()) {
+            Node<K, V> one = mine.path.peek();
+            Node<K, V> two = theirs.path.peek();
+            int order = one == null ? 1 : two == null ? -1 : one.key.compareTo(two.key);
+            if (order != 0) {
+                keys.add((order < 0 ? mine : theirs).next().getKey());
+            } else if (one == two) {
+                mine.path.pop();
+                theirs.path.pop();
+            } else if (!mine.next().getValue().equals(theirs.next().getValue())) {
+                keys.add(one.key);
+            }
+        }
+        return keys;
     }
 
     /// A copy in the same order.
