@@ -12,6 +12,7 @@ import moldau.replication.raft.Voter;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.LogComparison;
+import moldau.state.cluster.PlannedChanges;
 import moldau.state.cluster.Sorted;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerRegistrationRequest;
@@ -98,6 +99,7 @@ final class Advertised {
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
         features.add(new BrokerRegistrationRequest.Feature(LogComparison.FEATURE, (short) 0, (short) 1));
+        features.add(new BrokerRegistrationRequest.Feature(PlannedChanges.FEATURE, (short) 0, (short) 1));
         if (FastFailover.shortensSessions(node.settings())) {
             features.add(
                     new BrokerRegistrationRequest.Feature(BrokerImage.FAST_FAILOVER_FEATURE, (short) 0, (short) 1));

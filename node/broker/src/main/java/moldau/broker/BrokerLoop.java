@@ -290,14 +290,15 @@ final class BrokerLoop {
                 needs.controller(), rules.lagMsMax(), common.slowNodes().brokers());
         shard.joins(proposals);
         components.add(proposals);
-        if (FastFailover.shortensSessions(node.settings())) {
-            var leaders = new LeaderDriver(shard, common.slowNodes().brokers(), needs.failover());
+        boolean failsOverFast = FastFailover.shortensSessions(node.settings());
+        var leaders = new LeaderDriver(shard, common.slowNodes().brokers(), needs.failover(), failsOverFast);
+        shard.writeGate(leaders);
+        components.add(leaders);
+        if (failsOverFast) {
             var oversight =
                     new FailoverOversight(shard, common.slowNodes(), proposals, leaders, needs.failover().lease());
             shard.oversight(oversight);
             components.add(oversight);
-            shard.writeGate(leaders);
-            components.add(leaders);
         }
         return fetchers;
     }

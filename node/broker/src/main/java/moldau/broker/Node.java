@@ -53,6 +53,7 @@ import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectory;
 import moldau.replication.leader.LeaderLease;
 import moldau.replication.leader.PinRequests;
+import moldau.replication.leader.PlannedRequests;
 import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ControllerLimits;
@@ -116,8 +117,8 @@ public final class Node {
         this.loop = world.loops().controller();
         this.containment = guards.containment();
         this.failovers = new Failovers(world.clock());
-        this.failover =
-                new FailoverParts(failovers, new LeaderLease(world.clock(), this::appliedEnd), new PinRequests());
+        this.failover = new FailoverParts(failovers, new LeaderLease(world.clock(), this::appliedEnd),
+                new PinRequests(), new PlannedRequests(this::appliedEnd));
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), world.memory(), plugins.quotas());
@@ -303,6 +304,7 @@ public final class Node {
         broker.start();
         openListenersWithoutPort();
         Membership member = newMembership();
+        member.handsOver(failover.plans());
         if (FastFailover.shortensSessions(settings.settings())) watchPeers(member);
         membership = member;
         loop.insist(() -> {

@@ -89,13 +89,18 @@ final class Appends {
         WriteVerdict verdict = shard.writeGate().admit(partition, part.kind());
         switch (verdict) {
             case APPEND -> { }
-            case HANDING_OVER -> part.refuse(Errors.NOT_LEADER_OR_FOLLOWER, "the leader is handing the partition over");
+            case HOLD -> shard.writeGate().hold(partition, part.guard().task(() -> rejectForHandover(part)));
+            case HANDING_OVER -> rejectForHandover(part);
             case CUT_OFF -> {
                 refused.cutOff(partition);
                 refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
             }
         }
         return verdict != WriteVerdict.APPEND;
+    }
+
+    private static void rejectForHandover(Producing.Part part) {
+        part.refuse(Errors.NOT_LEADER_OR_FOLLOWER, "the leader is handing the partition over");
     }
 
     private boolean endsAsExpected(Partition partition, ByteBuffer records) {

@@ -7,6 +7,7 @@ import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.failover.BrokerWatch;
 import moldau.replication.leader.LeaderTimes;
+import moldau.replication.leader.PlannedRequests;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
@@ -55,6 +56,10 @@ public final class Membership {
     /// Null without fast failover.
     private BrokerWatch watch;
     private boolean mayBeatFaster;
+    /// Null for a broker that hands nothing over.
+    private PlannedRequests plans;
+    /// The broker is leaving, and lets its followers catch up before it tells the controller.
+    private boolean isDraining;
 
     /// @param heartbeatMs `broker.heartbeat.interval.ms`
     /// @param sessionMs `broker.session.timeout.ms`, of which the controller is taken to have the same value
@@ -112,6 +117,12 @@ public final class Membership {
     public void testifiesFor(BrokerWatch watch, boolean mayBeatFaster) {
         this.watch = watch;
         this.mayBeatFaster = mayBeatFaster;
+    }
+
+    /// Has heartbeats carry planned changes of leader, and makes [#leave] one. Before [#join].
+    public void handsOver(PlannedRequests plans) {
+        this.plans = plans;
+        plans.setHeartbeatTrigger(() -> loop.insist(this::beatNow));
     }
 
     private int intervalMs() {
@@ -219,16 +230,17 @@ public final class Membership {
                 .withBrokerEpoch(epoch)
                 .withCurrentMetadataOffset(known.metadataOffset() - 1)
                 .withWantFence(staysFenced)
-                .withWantShutDown(state == State.LEAVING)
+                .withWantShutDown(state == State.LEAVING && !isDraining)
                 .withOfflineLogDirs(offlineDirectories)
                 .withCordonedLogDirs(known.cordoned());
         long sentNanos = clock.nowNanos();
         var heartbeat = watch == null ? question : watch.testify(question, intervalMs());
-        controller.ask(heartbeat, HEARTBEAT_VERSION, loop, answer -> {
+        controller.ask(plans == null ? heartbeat : plans.addTo(heartbeat), HEARTBEAT_VERSION, loop, answer -> {
             var response = (BrokerHeartbeatResponse) answer;
             boolean isAccepted = response.errorCode() == Errors.NONE && !response.isFenced();
             inTouchUntilNanos = isAccepted ? sentNanos + inTouchNanos : Long.MIN_VALUE;
             if (watch != null) watch.heard(heartbeat, sentNanos, response);
+            if (plans != null) plans.heard(response);
             again |= response.wantsConfirmation();
             heard(response, question.offlineLogDirs());
         });
@@ -304,8 +316,26 @@ public final class Membership {
             leave();
             return;
         }
+        isDraining = plans != null && state == State.ACTIVE;
         state = State.LEAVING;
         loop.at(clock.nanosIn(patienceMs), this::leave);
+        if (isDraining) {
+            loop.at(clock.nanosIn(LeaderTimes.SHUTDOWN_DRAIN_MS_MAX), this::drainTimedOut);
+            plans.shutDown(() -> loop.insist(this::drained));
+        }
+        beat();
+    }
+
+    private void drainTimedOut() {
+        if (!isDraining || state == State.GONE) return;
+        LOG.warn("Handover timed out: an event loop has not drained its partitions within {} ms. The shutdown goes"
+                + " ahead, and recent records with acks=1 can be lost", LeaderTimes.SHUTDOWN_DRAIN_MS_MAX);
+        drained();
+    }
+
+    private void drained() {
+        isDraining = false;
+        again = asking;
         beat();
     }
 

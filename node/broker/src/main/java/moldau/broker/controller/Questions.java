@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import moldau.base.Clock;
 import moldau.base.Containment;
@@ -11,6 +12,7 @@ import moldau.broker.connection.Asker;
 import moldau.broker.failover.Failovers;
 import moldau.broker.logging.Seldom;
 import moldau.state.Decision;
+import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Runtime;
@@ -56,6 +58,7 @@ final class Questions {
         this.voters = voters;
         this.runtime = runtime;
         this.controller = controller;
+        controller.onHandoverTimeout(elections);
     }
 
     private interface Decide<A> {
@@ -120,10 +123,10 @@ final class Questions {
                     controller -> controller.reportLogs(it, nowMs, elections));
             case AssignReplicasToDirsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.assignReplicasToDirs(it));
-            case ElectLeadersRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.electLeaders(it));
-            case AlterPartitionReassignmentsRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.alterPartitionReassignments(it));
+            case ElectLeadersRequest it -> this.<ElectLeadersResponse>askLater(nowMs, it, reply,
+                    owed -> controller.electLeaders(it, nowMs, owed));
+            case AlterPartitionReassignmentsRequest it -> this.<AlterPartitionReassignmentsResponse>askLater(nowMs, it,
+                    reply, owed -> controller.alterPartitionReassignments(it, nowMs, owed));
             case ListPartitionReassignmentsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.listPartitionReassignments(it));
             case AlterClientQuotasRequest it -> ask(nowMs, it, reply,
@@ -183,6 +186,12 @@ final class Questions {
 
     private <A extends Response> void ask(
             long nowMs, Request question, Consumer<Response> reply, Decide<A> decide) {
+        this.<A>askLater(nowMs, question, reply, _ -> decide.decide(controller));
+    }
+
+    /// For a request that the controller may answer with a later decision.
+    private <A extends Response> void askLater(long nowMs, Request question, Consumer<Response> reply,
+            Function<PendingReply<A>, Decision<MetadataRecord, A>> decide) {
         runtime.<A>ask(nowMs, new Reply<>() {
             @Override
             public void answer(A answer) {
@@ -193,7 +202,7 @@ final class Questions {
             public void refused(Refusal why) {
                 reply.accept(Unanswered.any(question, code(why)));
             }
-        }, _ -> decide(question, decide));
+        }, owed -> decide(question, _ -> decide.apply(owed)));
     }
 
     /// A decision only reads an image that cannot change, so a bug in it fails its request and nothing else.

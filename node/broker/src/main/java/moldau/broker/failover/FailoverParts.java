@@ -2,6 +2,7 @@ package moldau.broker.failover;
 
 import moldau.replication.leader.LeaderLease;
 import moldau.replication.leader.PinRequests;
+import moldau.replication.leader.PlannedRequests;
 
-/// What a broker's heartbeats and its event loops share for fast failover.
-public record FailoverParts(Failovers history, LeaderLease lease, PinRequests pins) {}
+/// What a broker's heartbeats and its event loops share for fast failover and for handovers.
+public record FailoverParts(Failovers history, LeaderLease lease, PinRequests pins, PlannedRequests plans) {}

@@ -14,6 +14,7 @@ import moldau.broker.storage.BrokerIncarnation;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.Proposal;
 import moldau.replication.isr.SlowBrokers;
+import moldau.replication.leader.LeaderTimes;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Errors;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class Proposals implements Shard.Joins, Component {
     private static final Logger LOG = LoggerFactory.getLogger(Proposals.class);
     private static final int VERSION = 3;
-    private static final long RETRY_NANOS = 50_000_000L;
+    private static final long RETRY_MS = 50;
 
     private final int nodeId;
     private final Shard shard;
@@ -163,7 +164,7 @@ public final class Proposals implements Shard.Joins, Component {
 
     private void send() {
         willSend = false;
-        open.removeIf(each -> !each.isCurrent());
+        open.removeIf(each -> !each.isCurrent() || waitsForHandover(each));
         if (open.isEmpty() || underWay || stopped || job.isPaused()) return;
         List<Open> asked = open;
         open = new ArrayList<>();
@@ -174,6 +175,12 @@ public final class Proposals implements Shard.Joins, Component {
                 .withTopics(topics(asked));
         controller.ask(request, VERSION, shard.loop(),
                 job.callback(answer -> heard(asked, (AlterPartitionResponse) answer)));
+    }
+
+    private boolean waitsForHandover(Open one) {
+        if (shard.writeGate().mayPropose(one.partition())) return false;
+        again(one, LeaderTimes.PLANNED_CHECK_MS);
+        return true;
     }
 
     private static List<AlterPartitionRequest.Topic> topics(List<Open> asked) {
@@ -211,7 +218,7 @@ public final class Proposals implements Shard.Joins, Component {
             if (row == null || row.errorCode() != Errors.NONE && row.errorCode() != Errors.NEW_LEADER_ELECTED) {
                 shard.traffic().inSyncChangeFailed();
             }
-            if (row == null) again(each);
+            if (row == null) again(each, RETRY_MS);
             else shard.guard(each.partition()).run(() -> heard(each, row));
         }
         wake();
@@ -253,13 +260,13 @@ public final class Proposals implements Shard.Joins, Component {
                 LOG.debug("{} waits for newer metadata: {}", one.partition(), Errors.name(row.errorCode()));
             case Errors.INVALID_REQUEST -> LOG.error("The controller rejected an ISR change of {} as invalid: {}",
                     one.partition(), one.proposal());
-            default -> again(one);
+            default -> again(one, RETRY_MS);
         }
     }
 
-    /// Nobody knows whether it was carried out: asks the same, which is carried out at most once.
-    private void again(Open one) {
-        shard.loop().at(shard.clock().nowNanos() + RETRY_NANOS, () -> {
+    /// Asks the same after a pause. However often it is asked, it is carried out at most once.
+    private void again(Open one, long pauseMs) {
+        shard.loop().at(shard.clock().nanosIn(pauseMs), () -> {
             if (stopped || !one.isCurrent()) return;
             open.add(one);
             wake();

@@ -8,6 +8,8 @@ package moldau.replication.leader;
 ///   NONE ───► ASKED ───► DRAINING ────────────────► RELEASED ───► NONE
 ///                           └────── takes too long ────┴────────► RESTING ───► NONE
 /// ```
+///
+/// A planned change does not wait in `ASKED`, and is released even if the followers take too long.
 enum HandoverStage {
     NONE,
     /// Another leader is wanted, and this one still accepts writes.

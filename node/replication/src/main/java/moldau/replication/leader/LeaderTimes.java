@@ -31,6 +31,15 @@ public final class LeaderTimes {
     /// The pause after a handover that has failed.
     static final long REST_MS = 30_000;
 
+    /// How often a leader checks whether its followers have caught up for a planned change. Writes wait meanwhile.
+    public static final long PLANNED_CHECK_MS = 10;
+    /// How long a planned change waits for the followers. It then goes ahead, as it does at once in Apache Kafka.
+    public static final long PLANNED_DRAIN_MS_MAX = 2_000;
+    /// How long a broker that shuts down waits for its event loops to drain their partitions.
+    public static final long SHUTDOWN_DRAIN_MS_MAX = 2_500;
+    /// How long a drained partition waits for its planned election before it accepts all writes again.
+    public static final long PLANNED_ELECTION_MS_MAX = 3_000;
+
     private LeaderTimes() {}
 
     static void checkRelations() {
@@ -42,5 +51,9 @@ public final class LeaderTimes {
         assert DRAIN_LAG_MS_MAX + CHECK_MS < STAGE_MS_MAX : "followers that keep their pace catch up in time";
         assert METADATA_MS < STAGE_MS_MAX : "a release that is no longer wanted ends first";
         assert REST_MS >= 3 * 2 * STAGE_MS_MAX : "failing handovers reject writes for at most a quarter of the time";
+        assert PLANNED_DRAIN_MS_MAX + PLANNED_CHECK_MS < SHUTDOWN_DRAIN_MS_MAX
+                : "a shutdown gives up only on an event loop that hangs";
+        assert PLANNED_ELECTION_MS_MAX > AdaptiveTimeout.TIMEOUT_MS_MIN + METADATA_MS
+                : "a planned change outlasts a fast failover of the controller";
     }
 }

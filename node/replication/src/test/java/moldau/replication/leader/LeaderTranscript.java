@@ -14,6 +14,7 @@ import moldau.replication.isr.Replicas;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.message.BrokerHeartbeatResponse.Planned;
 import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 
 /// Plays a transcript to broker 1, which leads one partition with all replicas in sync. Each line has an event, and
@@ -34,19 +35,25 @@ final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
     private final SteppedClock clock = new SteppedClock();
     private final LeaderLease lease = new LeaderLease(clock, () -> 0);
     private final PinRequests pins = new PinRequests();
-    private final LeaderAuthority<LedPartition> authority = new LeaderAuthority<>(this, lease, pins);
+    private long appliedEnd;
+    private final PlannedRequests plans = new PlannedRequests(() -> appliedEnd);
+    private final LeaderAuthority<LedPartition> authority = new LeaderAuthority<>(this, lease, pins, plans, true);
     private Leading leading;
     private long fetches;
     private boolean reachesController = true;
 
     private LeaderTranscript(int replicas) {
         int[] ids = IntStream.rangeClosed(1, replicas).toArray();
-        leading = new Leading(
-                new Leading.Start(0, 0, 0, 0), new Replicas(1, ids, ids, 1, 0), Durability.REPLICATED, clock.nowMs());
+        lead(new Leading.Start(0, 0, 0, 0), new Replicas(1, ids, ids, 1, 0));
+        plans.addLoop(() -> {});
         lease.watched(true);
         renew();
         followersFetch();
         noteStates();
+    }
+
+    private void lead(Leading.Start start, Replicas replicas) {
+        leading = new Leading(start, replicas, Durability.REPLICATED, clock.nowMs());
     }
 
     static void play(int replicas, String transcript) {
@@ -86,17 +93,42 @@ final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
             case "controller suspects" -> pins.wanted(List.of(new Wanted(TOPIC, 0)));
             case "controller trusts" -> pins.wanted(List.of());
             case "topic is deleted" -> authority.topicDeleted(TOPIC);
-            case "another broker leads" -> {
-                leading = null;
-                authority.metadataApplied(clock.nowMs());
-            }
             case "driver fails" -> authority.cancelHandovers(clock.nowMs());
+            default -> plan(event);
+        }
+    }
+
+    private void plan(String event) {
+        switch (event) {
+            case "controller plans an election" -> plans.heard(GRANT.withPlanned(List.of(new Planned(TOPIC, 0, 0))));
+            case "controller plans nothing" -> plans.heard(GRANT.withLeaseMetadataEnd(appliedEnd + 1));
+            case "metadata arrives" -> appliedEnd++;
+            case "another broker leads" -> leading = null;
+            case "leader epoch rises" -> lead(new Leading.Start(
+                    leading.epoch() + 1, leading.endOffset(), 0, leading.highWatermark()), leading.replicas());
+            case "heartbeat" -> seen.add(plans.addTo(heartbeat()).drained().isEmpty() ? "not drained" : "drained");
+            case "broker shuts down" -> plans.shutDown(() -> seen.add("may leave"));
+            case "broker 2 leaves the ISR" -> withoutBroker2(1);
+            case "too few are in sync" -> withoutBroker2(3);
+            case "leader proposes its successor" -> {
+                if (leading.proposed() == null) leading.join(2);
+                seen.add(authority.mayProposeOwnRemoval(this, clock.nowMs()) ? "sent" : "not sent");
+            }
+            case "controller refuses" -> leading.refused(leading.proposed());
             default -> throw new IllegalArgumentException(event);
         }
+        authority.checkPlanned(clock.nowMs());
+    }
+
+    private void withoutBroker2(int minIsr) {
+        int[] ids = leading.replicas().replicas();
+        int[] isr = IntStream.of(ids).filter(each -> each != 2).toArray();
+        leading.replicas(new Replicas(1, ids, isr, minIsr, 1), clock.nowMs());
     }
 
     private void write(WriteKind kind) {
         WriteVerdict verdict = authority.admit(this, kind, clock.nowMs());
+        if (verdict == WriteVerdict.HOLD) authority.hold(this, () -> seen.add("rejected"));
         if (verdict == WriteVerdict.APPEND) leading.appended(leading.endOffset() + 1);
         if (verdict != WriteVerdict.APPEND || kind != WriteKind.PLAIN) seen.add(verdict.name());
         else seen.add(authority.acknowledgesAlone(this, clock.nowMs()) ? "acknowledged" : "waits");
@@ -112,9 +144,11 @@ final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
 
     private void pass(long ms) {
         for (long endMs = clock.nowMs() + ms; clock.nowMs() < endMs; ) {
+            long plannedCheckMs = authority.nextPlannedCheckMs(clock.nowMs());
             clock.pass(Math.min(endMs - clock.nowMs(), LeaderTimes.CHECK_MS) * 1_000_000);
             renew();
             if (!authority.isIdle()) authority.check(clock.nowMs());
+            if (clock.nowMs() >= plannedCheckMs) authority.checkPlanned(clock.nowMs());
             noteStates();
         }
     }
@@ -132,6 +166,7 @@ final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
         note("lease", lease.state());
         note("pin", authority.pin(this));
         note("handover", authority.handover(this));
+        note("planned", authority.plannedHandover(this));
         assertEquals(authority.pin(this) == PinnedTopics.State.NONE, heartbeat().pinnedTopics().isEmpty());
         assertEquals(authority.handover(this) != HandoverStage.RELEASED, heartbeat().released().isEmpty());
     }
@@ -143,6 +178,21 @@ final class LeaderTranscript implements LeaderHost<LedPartition>, LedPartition {
     @Override
     public LedPartition led(Uuid topicId, int index) {
         return isLeader() ? this : null;
+    }
+
+    @Override
+    public List<LedPartition> allLed() {
+        return isLeader() ? List.of(this) : List.of();
+    }
+
+    @Override
+    public void drainTimedOut(List<LedPartition> partitions) {
+        seen.add("warns of followers");
+    }
+
+    @Override
+    public void electionTimedOut(List<LedPartition> partitions) {
+        seen.add("warns of controller");
     }
 
     @Override

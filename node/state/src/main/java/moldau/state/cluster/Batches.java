@@ -22,12 +22,11 @@ final class Batches {
     static <A> Decision<MetadataRecord, A> cut(Decision<MetadataRecord, A> decision, int max) {
         List<MetadataRecord> records = decision.records();
         if (records.size() <= max) return decision;
-        assert decision.next() == null : "what follows decides for itself";
         assert decision.others().isEmpty() : "nobody waits for another's decision here";
         List<MetadataRecord> head = records.subList(0, max);
         List<MetadataRecord> tail = records.subList(max, records.size());
         return Decision.first(head, () -> cut(decision.answer() == null
-                ? Decision.<MetadataRecord, A>later(tail)
+                ? Decision.first(tail, decision.next())
                 : Decision.of(tail, decision.answer()), max));
     }
 }

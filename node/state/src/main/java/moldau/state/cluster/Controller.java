@@ -12,6 +12,8 @@ import moldau.base.Random;
 import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Machine;
+import moldau.state.PendingReply;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.AllocateProducerIdsRequest;
 import moldau.wire.message.AllocateProducerIdsResponse;
@@ -78,7 +80,8 @@ import moldau.wire.record.RegisterBrokerRecord;
 /// bootstrap records of an empty log, or takes back an unfinished transaction.
 ///
 /// Besides the log the controller remembers only when it last heard each broker (`Leases`), whom it suspects
-/// (`Suspects`) and who knows of a deletion (`DeletionProgress`); a new one starts by believing that all are alive.
+/// (`Suspects`), who knows of a deletion (`DeletionProgress`) and what waits for a handover (`PlannedChanges`).
+/// A new one starts by believing that all are alive.
 public final class Controller implements Machine<MetadataRecord> {
     /// A tick that had something to write is not repeated sooner, should the write have failed.
     private static final int TICK_PAUSE_MS = 20;
@@ -93,6 +96,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Suspects suspects;
     private final DeletionProgress deletions;
     private final LogComparison comparison;
+    private final PlannedChanges planned = new PlannedChanges();
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -151,6 +155,7 @@ public final class Controller implements Machine<MetadataRecord> {
     public void apply(MetadataRecord record, long offset) {
         fold.apply(record);
         fold.forgetTouched();
+        planned.applied(record);
         if (record instanceof RegisterBrokerRecord it) {
             registeredAt.put(it.brokerId(), offset);
             suspects.registered(it.brokerId(), it.brokerEpoch());
@@ -191,6 +196,11 @@ public final class Controller implements Machine<MetadataRecord> {
         suspects.connections(isConnected);
     }
 
+    /// Tells `listener` of each planned change of leader that is made without its handover.
+    public void onHandoverTimeout(PlannedChanges.Listener listener) {
+        planned.listener(listener);
+    }
+
     /// Since when the broker has been kept out as a suspect, or -1 if it is not.
     public long suspectSinceMs(int broker) {
         return suspects.outSinceMs(broker);
@@ -220,8 +230,10 @@ public final class Controller implements Machine<MetadataRecord> {
         leases.forgetLapsed(nowMs);
         comparison.prune(fold.image(), nowMs);
         List<MetadataRecord> records = due(nowMs);
-        pausedUntilMs = nowMs + (records.isEmpty() ? 1 : TICK_PAUSE_MS);
-        return records.isEmpty() ? Decision.none() : Batches.cut(Decision.later(records));
+        Decision<MetadataRecord, Object> decision = records.isEmpty() && nowMs >= planned.nextDeadlineMs()
+                ? planned.tick(scene(), nowMs) : Decision.later(records);
+        pausedUntilMs = nowMs + (decision.records().isEmpty() ? 1 : TICK_PAUSE_MS);
+        return Batches.cut(decision);
     }
 
     @Override
@@ -231,6 +243,7 @@ public final class Controller implements Machine<MetadataRecord> {
         dueMs = Math.min(dueMs, rebalanceDeadlineMs);
         dueMs = Math.min(dueMs, uncleanDeadlineMs);
         dueMs = Math.min(dueMs, keptDeadlineMs);
+        dueMs = Math.min(dueMs, planned.nextDeadlineMs());
         dueMs = Math.min(dueMs, leases.nextLapseMs(fold.image()));
         return Math.max(dueMs, pausedUntilMs);
     }
@@ -256,7 +269,7 @@ public final class Controller implements Machine<MetadataRecord> {
             uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
             new Elections(scene(), records).uncleanly();
         } else if (nowMs >= rebalanceDeadlineMs) {
-            records.addAll(suspects.electPreferred(scene(), nowMs));
+            records.addAll(planned.begin(scene(), nowMs, changes -> suspects.electPreferred(scene(), nowMs, changes)));
             rebalanceDeadlineMs = Math.min(Saturating.plus(nowMs, limits.rebalanceMs()), suspects.handbackDeadlineMs());
         } else if (nowMs >= keptDeadlineMs) {
             keptDeadlineMs = nextKeptCheckMs(nowMs);
@@ -392,10 +405,17 @@ public final class Controller implements Machine<MetadataRecord> {
         long registered = registeredAt.getOrDefault(request.brokerId(), request.brokerEpoch());
         Function<BrokerHeartbeatRequest, Decision<MetadataRecord, BrokerHeartbeatResponse>> ordinary =
                 it -> new Heartbeats(scene(), leases).decide(it, registered, nowMs, appliedEnd);
-        if (!failsOverFast) return Batches.cut(ordinary.apply(request));
-        return Batches.cut(suspects.heartbeat(scene(), request, nowMs, ordinary).changingAnswer(
-                it -> request.nextWithinMs() <= 0 ? it
-                        : it.withLeaseMs(limits.leaseMs()).withLeaseMetadataEnd(Math.max(appliedEnd, firstImageEnd))));
+        var decision = failsOverFast ? suspects.heartbeat(scene(), request, nowMs, ordinary) : ordinary.apply(request);
+        long metadataEnd = Math.max(appliedEnd, firstImageEnd);
+        if (failsOverFast && request.nextWithinMs() > 0) {
+            decision =
+                    decision.changingAnswer(it -> it.withLeaseMs(limits.leaseMs()).withLeaseMetadataEnd(metadataEnd));
+        }
+        if (decision.answer().errorCode() == Errors.NONE && PlannedChanges.handsOver(image(), request.brokerId())) {
+            var toDrain = planned.heartbeat(request);
+            decision = decision.changingAnswer(it -> it.withPlanned(toDrain).withLeaseMetadataEnd(metadataEnd));
+        }
+        return Batches.cut(decision);
     }
 
     public Decision<MetadataRecord, UnregisterBrokerResponse> unregisterBroker(
@@ -441,14 +461,33 @@ public final class Controller implements Machine<MetadataRecord> {
         return Batches.cut(comparison.report(scene(), request, nowMs, listener));
     }
 
+    /// @param reply is answered by a later tick if leaders have to hand over first
     public Decision<MetadataRecord, ElectLeadersResponse> electLeaders(
-            ElectLeadersRequest request) {
-        return Batches.cut(new Reassignments(scene(), comparison).elect(request, suspects::mayLeadAgain));
+            ElectLeadersRequest request, long nowMs, PendingReply<ElectLeadersResponse> reply) {
+        var asOfNow = new Reassignments(scene(), comparison);
+        return Batches.cut(planned.decide(scene(), nowMs, reply,
+                changes -> asOfNow.elect(request, suspects::mayLeadAgain, changes)));
     }
 
+    /// Elects without handovers, as Apache Kafka does.
+    public Decision<MetadataRecord, ElectLeadersResponse> electLeaders(ElectLeadersRequest request) {
+        return Batches.cut(PlannedChanges.atOnce(scene(),
+                changes -> new Reassignments(scene(), comparison).elect(request, suspects::mayLeadAgain, changes)));
+    }
+
+    /// @param reply is answered by a later tick if leaders have to hand over first
+    public Decision<MetadataRecord, AlterPartitionReassignmentsResponse> alterPartitionReassignments(
+            AlterPartitionReassignmentsRequest request, long nowMs,
+            PendingReply<AlterPartitionReassignmentsResponse> reply) {
+        var asOfNow = new Reassignments(scene(), comparison);
+        return Batches.cut(planned.decide(scene(), nowMs, reply, changes -> asOfNow.alter(request, changes)));
+    }
+
+    /// Reassigns without handovers, as Apache Kafka does.
     public Decision<MetadataRecord, AlterPartitionReassignmentsResponse>
             alterPartitionReassignments(AlterPartitionReassignmentsRequest request) {
-        return Batches.cut(new Reassignments(scene(), comparison).alter(request));
+        return Batches.cut(PlannedChanges.atOnce(scene(),
+                changes -> new Reassignments(scene(), comparison).alter(request, changes)));
     }
 
     public Decision<MetadataRecord, ListPartitionReassignmentsResponse>

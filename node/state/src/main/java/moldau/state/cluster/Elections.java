@@ -75,12 +75,16 @@ final class Elections {
     /// Gives partitions back to their preferred leaders where these are in sync.
     void preferred(PartitionFilter mayMove) {
         eachPartition((topic, index) -> {
-            PartitionImage partition = topic.partition(index);
-            if (partition.leader() == partition.preferredLeader() || !mayMove.has(topic, index)) return;
-            scene.change(topic, index, PartitionChange.Wanted.unchanged(partition)
-                            .withElection(PartitionChange.Election.PREFERRED),
-                    scene.image()::isActive, records);
+            if (mayMove.has(topic, index)) preferred(topic, index);
         });
+    }
+
+    void preferred(TopicImage topic, int index) {
+        PartitionImage partition = topic.partition(index);
+        if (partition.leader() == partition.preferredLeader()) return;
+        scene.change(topic, index,
+                PartitionChange.Wanted.unchanged(partition).withElection(PartitionChange.Election.PREFERRED),
+                scene.image()::isActive, records);
     }
 
     /// @param gone leaves all ISRs and may not lead; NOBODY for none

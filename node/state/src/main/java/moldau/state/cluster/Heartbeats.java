@@ -143,7 +143,7 @@ final class Heartbeats {
         }
     }
 
-    private static BrokerRegistrationChangeRecord change(BrokerImage broker) {
+    static BrokerRegistrationChangeRecord change(BrokerImage broker) {
         return BrokerRegistrationChangeRecord.DEFAULT
                 .withBrokerId(broker.id())
                 .withBrokerEpoch(broker.epoch());

@@ -156,13 +156,17 @@ public final class PartitionChange {
         if (removing.isEmpty() && adding.isEmpty()) return;
         Ids staying = replicas.without(removing);
         Ids inSync = isr.without(removing);
-        Ids needed = adding.size() < removing.size() ? staying : adding;
+        Ids needed = awaited(replicas, removing, adding);
         if (staying.isEmpty() || inSync.isEmpty() || !inSync.hasAll(needed)) return;
         if (around.isElrEnabled() && takesCopies(removing)) return;
         replicas = staying;
         isr = inSync;
         removing = Ids.NONE;
         adding = Ids.NONE;
+    }
+
+    static Ids awaited(Ids replicas, Ids removing, Ids adding) {
+        return adding.size() < removing.size() ? replicas.without(removing) : adding;
     }
 
     /// Whether fewer than `min.insync.replicas` would have all there is if these went, and more have it

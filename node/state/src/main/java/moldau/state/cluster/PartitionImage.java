@@ -61,4 +61,9 @@ public record PartitionImage(
     public boolean isReassigning() {
         return !adding.isEmpty() || !removing.isEmpty();
     }
+
+    /// Whether this ISR has all replicas that the partition's reassignment waits for.
+    public boolean mayEndReassignmentWith(Ids newIsr) {
+        return isReassigning() && newIsr.hasAll(PartitionChange.awaited(replicas, removing, adding));
+    }
 }

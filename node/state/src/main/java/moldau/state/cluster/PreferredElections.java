@@ -1,17 +1,16 @@
 package moldau.state.cluster;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.IntPredicate;
 import moldau.state.Machine;
-import moldau.wire.record.MetadataRecord;
+import moldau.wire.Uuid;
 
-/// The periodic preferred leader election. It moves most partitions at once, but first asks the leaders of
-/// [PinnedPartitions] to release them.
+/// The periodic preferred leader election. Most partitions move as a [PlannedChange]. The leaders of two kinds of
+/// [PinnedPartitions] are asked to release them instead:
 ///
-/// A partition that is not released in time is moved anyway, as in Apache Kafka. The exception is one whose preferred
-/// leader was recently a suspect of fast failover: Apache Kafka would never have moved it away, so moving it back must
-/// not lose a record.
+/// - The preferred leader was recently a suspect of fast failover. Apache Kafka would never have moved the partition
+///   away, so it moves back only if that loses no record.
+/// - The leader runs a release without planned handovers. If it does not release the partition in time, the partition
+///   is moved anyway, as in Apache Kafka.
 final class PreferredElections {
     private static final long ASKING_MS = 10_000;
 
@@ -30,18 +29,35 @@ final class PreferredElections {
         return preferred != partition.leader() && partition.isr().has(preferred) && isTrusted.test(preferred);
     }
 
-    List<MetadataRecord> elect(Scene scene, IntPredicate wasSuspect, long nowMs) {
-        PartitionFilter waits = new PinnedPartitions(scene.image()).and(this::isDue);
+    void elect(Scene scene, IntPredicate wasSuspect, long nowMs, PlannedChange.Sink changes) {
+        PartitionFilter ofSuspect = (topic, index) -> wasSuspect.test(topic.partition(index).preferredLeader());
+        PartitionFilter canBePlanned =
+                (topic, index) -> PlannedChanges.handsOver(scene.image(), topic.partition(index).leader());
+        PartitionFilter waits =
+                new PinnedPartitions(scene.image()).and(this::isDue).without(canBePlanned.without(ofSuspect));
         if (nowMs >= deadlineMs) {
             deadlineMs = Machine.NEVER;
-            waits = waits.and((topic, index) -> wasSuspect.test(topic.partition(index).preferredLeader()));
+            waits = waits.and(ofSuspect);
         } else if (!isAsking() && !waits.list(scene.image(), (_, index) -> index).isEmpty()) {
             deadlineMs = nowMs + ASKING_MS;
         }
-        PartitionFilter trusted = (topic, index) -> isTrusted.test(topic.partition(index).preferredLeader());
-        var records = new ArrayList<MetadataRecord>();
-        new Elections(scene, records).preferred(trusted.without(waits));
-        return records;
+        for (var entry : scene.image().topicsById()) {
+            TopicImage topic = entry.getValue();
+            for (int i = 0; i < topic.partitionCount(); i++) {
+                boolean isAway = topic.partition(i).leader() != topic.partition(i).preferredLeader();
+                if (isAway && !waits.has(topic, i)) changes.submit(topic.name(), i, election(topic.id(), i));
+            }
+        }
+    }
+
+    private PlannedChange election(Uuid topicId, int index) {
+        return (scene, records) -> {
+            if (scene.image().partition(topicId, index) instanceof PartitionImage it
+                    && isTrusted.test(it.preferredLeader())) {
+                new Elections(scene, records).preferred(scene.image().topic(topicId), index);
+            }
+            return Problem.NONE;
+        };
     }
 
     boolean isAsking() {

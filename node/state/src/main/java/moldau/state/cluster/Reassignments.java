@@ -5,8 +5,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
-import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
 import moldau.wire.message.AlterPartitionReassignmentsResponse;
@@ -28,17 +29,26 @@ final class Reassignments {
 
     private final Scene scene;
     private final LogComparison comparison;
-    private final List<MetadataRecord> records = new ArrayList<>();
+    private final List<MetadataRecord> records;
 
     private record Named(String topic, int index) {}
 
     Reassignments(Scene scene, LogComparison comparison) {
-        this.comparison = comparison;
-        this.scene = scene;
+        this(scene, comparison, List.of());
     }
 
-    Decision<MetadataRecord, AlterPartitionReassignmentsResponse> alter(
-            AlterPartitionReassignmentsRequest request) {
+    private Reassignments(Scene scene, LogComparison comparison, List<MetadataRecord> records) {
+        this.comparison = comparison;
+        this.scene = scene;
+        this.records = records;
+    }
+
+    /// Each partition is decided by an instance of its own, which sees the cluster as it is by then.
+    private PlannedChange planned(Function<Reassignments, Problem> decision) {
+        return (then, into) -> decision.apply(new Reassignments(then, comparison, into));
+    }
+
+    AlterPartitionReassignmentsResponse alter(AlterPartitionReassignmentsRequest request, PlannedChange.Sink changes) {
         // Each change is made for the partition as it is, so a second one would not fit the first.
         var targets = new HashMap<Named, Set<List<Integer>>>();
         for (var topic : request.topics()) {
@@ -55,7 +65,8 @@ final class Reassignments {
                 Problem problem = decided.computeIfAbsent(new Named(topic.name(), asked.partitionIndex()),
                         named -> targets.get(named).size() > 1
                                 ? new Problem(Errors.INVALID_REQUEST, "The request gives this partition two targets.")
-                                : alter(topic.name(), asked, request.allowReplicationFactorChange()));
+                                : changes.submit(named.topic, named.index, planned(
+                                        it -> it.alter(named.topic, asked, request.allowReplicationFactorChange()))));
                 partitions.add(AlterPartitionReassignmentsResponse.Partition.DEFAULT
                         .withPartitionIndex(asked.partitionIndex())
                         .withErrorCode(problem.code())
@@ -65,10 +76,9 @@ final class Reassignments {
                     .withName(topic.name())
                     .withPartitions(partitions));
         }
-        var response = AlterPartitionReassignmentsResponse.DEFAULT
+        return AlterPartitionReassignmentsResponse.DEFAULT
                 .withAllowReplicationFactorChange(request.allowReplicationFactorChange())
                 .withResponses(topics);
-        return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
     }
 
     private Problem alter(String name, AlterPartitionReassignmentsRequest.Partition asked,
@@ -197,35 +207,35 @@ final class Reassignments {
     }
 
     /// @param isTrusted false for a broker that was a suspect a short time ago
-    Decision<MetadataRecord, ElectLeadersResponse> elect(ElectLeadersRequest request, IntPredicate isTrusted) {
+    ElectLeadersResponse elect(ElectLeadersRequest request, IntPredicate isTrusted, PlannedChange.Sink changes) {
         byte type = request.electionType();
         if (type != PREFERRED && type != UNCLEAN) {
-            return Decision.answer(ElectLeadersResponse.DEFAULT
-                    .withErrorCode(Errors.INVALID_REQUEST));
+            return ElectLeadersResponse.DEFAULT.withErrorCode(Errors.INVALID_REQUEST);
         }
+        BiFunction<String, Integer, Problem> election =
+                (name, index) -> changes.submit(name, index, planned(it -> it.elect(name, index, type, isTrusted)));
         var topics = new ArrayList<ElectLeadersResponse.Topic>();
         if (request.topicPartitions() == null) {
-            for (var entry : scene.image().topics()) topics.add(electAll(entry.getValue(), type, isTrusted));
+            for (var entry : scene.image().topics()) topics.add(electAll(entry.getValue(), election));
         } else {
             for (var asked : request.topicPartitions()) {
                 var partitions = new ArrayList<ElectLeadersResponse.Partition>();
                 for (int index : asked.partitions()) {
-                    partitions.add(result(index, elect(asked.topic(), index, type, isTrusted)));
+                    partitions.add(result(index, election.apply(asked.topic(), index)));
                 }
                 topics.add(ElectLeadersResponse.Topic.DEFAULT
                         .withTopic(asked.topic())
                         .withPartitionResult(partitions));
             }
         }
-        var response = ElectLeadersResponse.DEFAULT.withReplicaElectionResults(topics);
-        return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
+        return ElectLeadersResponse.DEFAULT.withReplicaElectionResults(topics);
     }
 
     /// All partitions of a topic; those that need no election are not spoken of.
-    private ElectLeadersResponse.Topic electAll(TopicImage topic, byte type, IntPredicate isTrusted) {
+    private ElectLeadersResponse.Topic electAll(TopicImage topic, BiFunction<String, Integer, Problem> election) {
         var partitions = new ArrayList<ElectLeadersResponse.Partition>();
         for (int i = 0; i < topic.partitionCount(); i++) {
-            Problem problem = elect(topic.name(), i, type, isTrusted);
+            Problem problem = election.apply(topic.name(), i);
             if (problem.code() != Errors.ELECTION_NOT_NEEDED) partitions.add(result(i, problem));
         }
         return ElectLeadersResponse.Topic.DEFAULT

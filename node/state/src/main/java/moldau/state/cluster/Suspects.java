@@ -105,9 +105,9 @@ final class Suspects {
         return suspects.get(broker) instanceof Suspect it && nowMs - it.healthySinceMs < FORGIVEN_MS;
     }
 
-    /// Returns the records of the periodic election of preferred leaders.
-    List<MetadataRecord> electPreferred(Scene scene, long nowMs) {
-        return preferredElections.elect(scene, broker -> wasSuspectLately(broker, nowMs), nowMs);
+    /// Submits the changes of the periodic election of preferred leaders.
+    void electPreferred(Scene scene, long nowMs, PlannedChange.Sink changes) {
+        preferredElections.elect(scene, broker -> wasSuspectLately(broker, nowMs), nowMs, changes);
     }
 
     /// As [PreferredElections#deadlineMs].
@@ -147,7 +147,8 @@ final class Suspects {
         var eviction = evict(scene, sender, pinned, answer, nowMs);
         if (eviction != null) return eviction;
         if (!preferredElections.isAsking()) return Decision.answer(answer);
-        new Elections(scene, records).preferred(ledBy(sender).and(preferredElections::isDue).without(pinned));
+        PartitionFilter released = new PinnedPartitions(scene.image()).without(pinned);
+        new Elections(scene, records).preferred(released.and(preferredElections::isDue));
         return Decision.of(records, answer);
     }
 
