@@ -33,6 +33,8 @@ enum NamedShape {
     JITTERY(2, seed -> Shape.focused(Focus.JITTERY, seed)),
     /// It compares two runs of a seed, and has no [Plan] either.
     TWINS(3, null),
+    /// It has an operator and no faults, and so no [Plan].
+    PLANNED(3, null),
     WILD(22, seed -> Shape.focused(Focus.WILD, seed)),
     OLD(9, seed -> Shape.focused(Focus.OLD, seed)),
     UNCLEAN(3, seed -> Shape.focused(Focus.UNCLEAN, seed));
@@ -62,6 +64,10 @@ enum NamedShape {
 
     boolean hasPlan() {
         return cluster != null;
+    }
+
+    boolean usesTwinCluster() {
+        return this == TWINS || this == PLANNED;
     }
 
     Plan plan(long seed) {

@@ -11,6 +11,7 @@ import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Report;
 import moldau.trials.simulation.Shrinking;
 import moldau.trials.simulation.Simulation;
+import moldau.trials.twins.PlannedTrial;
 import moldau.trials.twins.TwinTrial;
 
 /// One seed in its shape, with the faults that the options `--without` and `--faults` leave.
@@ -75,8 +76,8 @@ record SeedRun(long seed, NamedShape shape, Options options) {
 
     Result run() {
         if (shape.hasPlan()) return Result.of(Simulation.run(plan()));
-        if (shape == NamedShape.TWINS) {
-            TwinTrial.Comparison it = TwinTrial.run(seed);
+        if (shape.usesTwinCluster()) {
+            TwinTrial.Comparison it = shape == NamedShape.TWINS ? TwinTrial.run(seed) : PlannedTrial.run(seed);
             return new Result(it.invariant(), it.what(), it.nanos(), it.events(), it.fingerprint(), it.reached(), null);
         }
         MirrorTrial.Outcome outcome = MirrorTrial.run(seed);

@@ -98,7 +98,7 @@ public final class Simulate {
     private int repeat() {
         SeedRun run = seed();
         System.out.println("shape " + run.shape());
-        if (run.shape() == NamedShape.TWINS) return repeatTwins(run);
+        if (run.shape().usesTwinCluster()) return repeatTwins(run);
         if (!run.shape().hasPlan()) return repeatMirroring(run.seed());
         Plan plan = run.plan();
         if (options.has("until")) {

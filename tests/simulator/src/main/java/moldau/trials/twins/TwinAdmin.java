@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -13,11 +14,17 @@ import moldau.base.sim.Universe;
 import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Rules;
+import moldau.wire.message.AlterPartitionReassignmentsRequest;
+import moldau.wire.message.AlterPartitionReassignmentsResponse;
 import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.ElectLeadersRequest;
+import moldau.wire.message.ElectLeadersResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.FindCoordinatorRequest;
@@ -27,7 +34,8 @@ import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
-/// Sets a run up, and reads its topics at the end. Each method lets the simulation run until it is done.
+/// Sets a run up, operates it, and reads its topics at the end. Each method lets the simulation run until it is
+/// done.
 final class TwinAdmin {
     static final long MILLISECOND = 1_000_000L;
     static final long SECOND = 1000 * MILLISECOND;
@@ -90,6 +98,25 @@ final class TwinAdmin {
                 List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "", rates.toList())));
         var answer = (IncrementalAlterConfigsResponse) ask(cluster.endpoint(1), request, Short.MAX_VALUE);
         if (answer.responses().getFirst().errorCode() != Errors.NONE) throw new AssertionError(answer);
+    }
+
+    void electPreferred(int through) {
+        var answer = (ElectLeadersResponse) ask(
+                cluster.endpoint(through), ElectLeadersRequest.DEFAULT.withTopicPartitions(null), Short.MAX_VALUE);
+        if (answer.errorCode() != Errors.NONE) throw new AssertionError(answer);
+    }
+
+    /// @param target gives the new replicas of each partition
+    void reassign(int through, String topic, Function<PartitionImage, List<Integer>> target) {
+        TopicImage now = cluster.image().topic(topic);
+        var rows = IntStream.range(0, now.partitionCount()).mapToObj(index ->
+                new AlterPartitionReassignmentsRequest.Partition(index, target.apply(now.partition(index)))).toList();
+        var request = AlterPartitionReassignmentsRequest.DEFAULT
+                .withTopics(List.of(new AlterPartitionReassignmentsRequest.Topic(topic, rows)));
+        var answer = (AlterPartitionReassignmentsResponse) ask(cluster.endpoint(through), request, Short.MAX_VALUE);
+        if (answer.responses().getFirst().partitions().stream().anyMatch(each -> each.errorCode() != Errors.NONE)) {
+            throw new AssertionError(answer);
+        }
     }
 
     void findCoordinator(String group) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
@@ -22,28 +23,46 @@ import moldau.state.cluster.PartitionImage;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatResponse.Failover;
 
-/// The nodes of one run. They have Kafka's default timeouts, and none of them ever ends.
+/// The nodes of one run. They have Kafka's default timeouts, and none of them ever crashes.
 final class TwinCluster {
     private static final LogDir DIR = new LogDir("/data");
     private static final int PORT = 9092;
 
     private final Universe universe;
     private final TwinStory story;
+    private final boolean isFast;
     private final List<Node> nodes = new ArrayList<>();
 
     TwinCluster(Universe universe, TwinStory story, boolean isFast) {
         this.universe = universe;
         this.story = story;
+        this.isFast = isFast;
         for (int id = 1; id <= story.brokers(); id++) {
             SimWorld world = host(id).boot(story.loops());
             new Format(world, new Format.Wish(new Uuid(2, 1).toString(), id, id <= story.voters(),
                     Format.Quorum.None.FIXED, Bootstrap.atFormat(Features.METADATA_LATEST), true))
                     .run(new Directories(world, List.of(DIR), DIR));
-            nodes.add(Node.launch(world, settings(id, isFast), ""));
+            nodes.add(Node.launch(world, settings(id), ""));
         }
     }
 
-    private NodeSettings settings(int id, boolean isFast) {
+    /// Begins a controlled shutdown, and ends the process after it.
+    CompletableFuture<Void> stop(int id) {
+        var stopped = new CompletableFuture<Void>();
+        Node node = nodes.get(id - 1);
+        node.retire(() -> universe.after(0, () -> {
+            node.letGo();
+            host(id).kill();
+            stopped.complete(null);
+        }));
+        return stopped;
+    }
+
+    void start(int id) {
+        nodes.set(id - 1, Node.launch(host(id).boot(story.loops()), settings(id), ""));
+    }
+
+    private NodeSettings settings(int id) {
         boolean votes = id <= story.voters();
         var all = new TreeMap<String, String>();
         all.put("node.id", "" + id);

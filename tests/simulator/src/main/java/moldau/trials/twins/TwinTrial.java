@@ -34,13 +34,20 @@ public final class TwinTrial {
         Map<String, Integer> costs = fast.costs();
         fast.tell(reached);
         if (!costs.isEmpty() || seed % SAMPLE_ONE_IN == 0) {
-            for (String each : new TwinRun(seed, story, false).costs().keySet()) {
-                reached.put(each + " without fast failover", 1);
-                costs.remove(each);
-            }
+            Map<String, Integer> anyway = new TwinRun(seed, story, false).costs();
+            anyway.keySet().forEach(each -> reached.put(each + " without fast failover", 1));
+            costs = excess(costs, anyway);
         }
         return new Comparison(costs.isEmpty() ? "" : "I100",
-                costs.isEmpty() ? "" : "only fast failover has cost " + costs + " in " + story,
+                costs.isEmpty() ? "" : "fast failover has cost " + costs + " more in " + story,
                 fast.universe.nowNanos(), fast.universe.events(), fast.universe.fingerprint(), reached);
+    }
+
+    /// Returns by how much each cost exceeds what the story costs anyway.
+    static Map<String, Integer> excess(Map<String, Integer> costs, Map<String, Integer> anyway) {
+        var more = new TreeMap<>(costs);
+        more.replaceAll((kind, count) -> count - anyway.getOrDefault(kind, 0));
+        more.values().removeIf(count -> count <= 0);
+        return more;
     }
 }

@@ -19,6 +19,7 @@ import moldau.trials.simulation.Guest;
 import moldau.trials.simulation.Report;
 import moldau.trials.simulation.Simulation;
 import moldau.trials.simulation.Trace;
+import moldau.trials.twins.PlannedTrial;
 import moldau.trials.twins.TwinTrial;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,9 @@ class TimersTest {
         silent.keySet().removeIf(each -> excused.contains(each.name()));
         assertFalse(silent.isEmpty());
 
-        // Every seed of this shape pins leaders.
+        // The first of these pins leaders, and the second hands partitions over.
         TwinTrial.run(0, universe -> universe.watchTimers(this::watched));
+        PlannedTrial.run(2, universe -> universe.watchTimers(this::watched));
         for (int seed = 0; seed < SEEDS_MAX && !silent.isEmpty(); seed++) {
             run(seed, SHAPES.get(seed % SHAPES.size()));
             silent.keySet().removeAll(fired);
