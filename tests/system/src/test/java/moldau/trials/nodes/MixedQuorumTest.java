@@ -7,10 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.Member.Make;
 import moldau.trials.nodes.ThreeVoters.Voting;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +50,26 @@ class MixedQuorumTest {
             disabledReason = "it takes minutes, and runs with -Ptorture")
     void oneOfApacheAmongTwoOfOursFollowsAndLeads() throws Exception {
         leadsInTurn(Voting.DYNAMIC, Make.MOLDAU, Make.MOLDAU, Make.APACHE);
+    }
+
+    /// Apache's broker and controller both replay the record with which our controller prompts a handover.
+    @Test
+    void oneOfOursHandsAPartitionOverToApache() throws Exception {
+        var partition = new TopicPartition("handed", 0);
+        try (var cluster = new ThreeVoters(dir, Voting.STATIC, Make.MOLDAU, Make.MOLDAU, Make.APACHE).start()) {
+            cluster.moveTo(Make.MOLDAU);
+            try (Admin admin = cluster.admin()) {
+                admin.createTopics(List.of(new NewTopic("handed", Map.of(0, List.of(1, 3))))).all().get();
+                admin.alterPartitionReassignments(
+                        Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(3, 1))))).all().get();
+
+                assertEquals(Map.of(partition, Optional.empty()),
+                        admin.electLeaders(ElectionType.PREFERRED, Set.of(partition)).partitions().get());
+            }
+            cluster.create("later");
+            cluster.awaitTopics(3, Set.of("handed", "later"));
+            assertEquals(List.of(), cluster.errors());
+        }
     }
 
     private void leadsInTurn(Voting voting, Make... makes) throws Exception {
