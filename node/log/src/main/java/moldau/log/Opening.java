@@ -37,6 +37,7 @@ import moldau.wire.batch.Batch;
 final class Opening {
     static final int FILES_MAX = 16;
 
+    private static final int UNINDEXED_BYTES_MAX = 4 << 20;
     private static final String ASIDE = ".log.cut";
     private static final int ASIDE_PIECE_BYTES = 1 << 20;
 
@@ -277,6 +278,7 @@ final class Opening {
             boolean indexed = names.contains(SegmentFiles.name(base, SegmentFiles.INDEX))
                 && names.contains(SegmentFiles.name(base, SegmentFiles.TIME_INDEX));
             boolean last = i == segments.count() - 1;
+            indexed = indexed && !hasEmptiedIndex(segments.get(i));
             if (!last && !(indexed && hasSealedAborts(segments.get(i)))) reindex(i);
         }
         Segment active = segments.active();
@@ -300,10 +302,16 @@ final class Opening {
         return true;
     }
 
+    /// Every fetch would scan such a segment from its start, on the event loop.
+    private boolean hasEmptiedIndex(Segment segment) {
+        return segment.size(bench) - UNINDEXED_BYTES_MAX > settings.indexIntervalBytes()
+            && segment.index.entries.count(bench) == 0;
+    }
+
     private boolean hasPlausibleIndexes(Segment segment, long endOffset) {
         boolean there = names.contains(SegmentFiles.name(segment.baseOffset, SegmentFiles.INDEX))
             && names.contains(SegmentFiles.name(segment.baseOffset, SegmentFiles.TIME_INDEX));
-        return there && hasSealedAborts(segment)
+        return there && hasSealedAborts(segment) && !hasEmptiedIndex(segment)
             && segment.index.isPlausible(bench, segment.size(bench), endOffset)
             && segment.timeIndex.isPlausible(bench, endOffset)
             && (segment.txnIndex == null

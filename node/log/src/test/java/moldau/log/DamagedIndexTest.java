@@ -11,6 +11,7 @@ import moldau.base.Path;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -48,6 +49,21 @@ final class DamagedIndexTest {
                 check(disk, size + " bytes of " + path);
             }
         }
+    }
+
+    @Test
+    void theEmptiedIndexOfALargeSegmentIsRebuilt() {
+        Log log = Written.create(intact, SETTINGS.withSegmentBytes(8 << 20));
+        for (int i = 0; i < 50; i++) Written.append(log, "x".repeat(100_000));
+        log.roll(NOW);
+        Written.close(log);
+        Path index = log.segments.first().path(SegmentFiles.INDEX);
+        ByteBuffer whole = SmallFile.bytes(intact, index);
+        intact.open(index, Disk.Mode.CREATE).close();
+
+        Written.reopened(intact, log.settings(), new OpeningHints(true, 50, 0, 50, NOW));
+
+        assertEquals(whole, SmallFile.bytes(intact, index));
     }
 
     private Path write(State state) {
