@@ -81,6 +81,8 @@ public final class PlannedTrial {
     private List<HabitWriter> begin() {
         admin.await("all nodes are ready", cluster::isReady);
         HABITS.forEach(each -> admin.create(HabitWriter.topic(each), story.smallReplicas()));
+        // A writer asks for its topic only once, so every broker must know the topics first.
+        universe.run(TwinAdmin.SECOND);
         for (SimHost from : cluster.hosts()) {
             for (SimHost to : cluster.hosts()) {
                 if (from != to) universe.fabric().lag(from, to, chance.below(LAG_MS_MAX) * TwinAdmin.MILLISECOND);
