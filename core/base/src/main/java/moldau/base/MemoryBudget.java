@@ -95,4 +95,24 @@ public record MemoryBudget(long heapBytes, long directBytes) {
     public long serviceBytes() {
         return heapBytes / 4;
     }
+
+    /// The table of who writes and reads. With the next two, it takes less than 2 % of the heap.
+    public long observedClientBytes() {
+        return heapBytes / 112;
+    }
+
+    /// Where consumers fetch in each partition.
+    public long observedPositionBytes() {
+        return heapBytes / 160;
+    }
+
+    /// The latest events of groups.
+    public long groupEventBytes() {
+        return heapBytes / 256;
+    }
+
+    /// The partitions whose lag is reported one by one. Each costs about 300 bytes while the lag is computed.
+    public int lagPartitionsMax() {
+        return (int) Math.min(heapBytes >> 14, Integer.MAX_VALUE);
+    }
 }

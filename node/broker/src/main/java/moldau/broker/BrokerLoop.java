@@ -51,6 +51,7 @@ import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.mirror.MirrorLoop;
+import moldau.broker.observer.BrokerObserver;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Components;
 import moldau.broker.partition.Partition;
@@ -127,7 +128,7 @@ final class BrokerLoop {
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
             ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
-            SlowNodes slowNodes, RefillRoom refillRoom) {}
+            SlowNodes slowNodes, RefillRoom refillRoom, BrokerObserver observer) {}
 
     /// @param settings gets each metadata change before replication does, so that settings such as throttles are
     ///     current
@@ -228,6 +229,7 @@ final class BrokerLoop {
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
                 new StreamsGroupConfigs(configs, shard::image), new DisconnectConfigs(settings, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
+                common.observer().histories(world, shard.loop()),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(
                 node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop(), shard::image);

@@ -45,6 +45,7 @@ import moldau.broker.failover.FailoverParts;
 import moldau.broker.failover.OwnWatch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.mirror.MirrorBoard;
+import moldau.broker.observer.BrokerObserver;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -106,6 +107,7 @@ final class BrokerSide {
     private final KeptTopicReports keptTopics;
     private final StrayCleanup strayCleanup;
     private final OwnWatch ownWatch;
+    private final BrokerObserver observer;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -156,6 +158,8 @@ final class BrokerSide {
             shards[i].containment(needs.containment());
         }
         this.shards = new Shards(shards);
+        this.observer = BrokerObserver.of(
+                world, this.shards, needs.containment(), settings.get(BrokerSettings.MOLDAU_OBSERVER_ENABLE));
         this.ownWatch = new OwnWatch(world.clock());
         for (Shard each : shards) ownWatch.watch(each.loop(), () -> hangingFlush(each));
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
@@ -176,7 +180,7 @@ final class BrokerSide {
                     else needs.containment().report(Containment.Part.JOB, "checkpoint in " + directory, why);
                 }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
-                queueRoom, refusedTopics, mirrors, slowNodes, new RefillRoom());
+                queueRoom, refusedTopics, mirrors, slowNodes, new RefillRoom(), observer);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);
@@ -194,7 +198,7 @@ final class BrokerSide {
                 new TopicAutoCreation(OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
                         settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit()))
+                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit(), observer))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {
@@ -202,6 +206,7 @@ final class BrokerSide {
         }
         List<ClientConnections> connections = loops.stream().map(BrokerLoop::connections).toList();
         connections.forEach(each -> each.neighbours(connections));
+        connections.forEach(each -> each.watcher(observer.clients()));
     }
 
     private static OwnWatch.Stall hangingFlush(Shard shard) {
@@ -269,6 +274,8 @@ final class BrokerSide {
                 throttle(configs, delta.after());
                 if (index == 0) cordon(configs, delta.after());
                 if (index != 0) return;
+                Settings now = configs.layers(delta.after()).effective();
+                observer.state().enable(now.get(BrokerSettings.MOLDAU_OBSERVER_ENABLE));
                 WithoutEffect.warnings(delta).forEach(each -> LOG.warn("{}", each));
                 StoredValues.newlyPassedOver(node, delta).forEach(each -> LOG.warn("{}", each.text()));
             }
@@ -297,7 +304,7 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors, strayCleanup,
+        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors, strayCleanup, observer,
                 List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell, keptTopics::tell,
                         shareSessions::tell));
     }

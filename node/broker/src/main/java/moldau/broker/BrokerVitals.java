@@ -9,10 +9,13 @@ import java.util.function.Supplier;
 import moldau.base.LogDir;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.base.settings.Settings;
 import moldau.broker.Vitals.Asked;
+import moldau.broker.config.TransactionSettings;
 import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.RefusedTopics;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.metrics.CoordinatorLoads;
@@ -21,18 +24,24 @@ import moldau.broker.metrics.GroupFigures;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.mirror.MirrorBoard;
+import moldau.broker.observer.BrokerObserver;
 import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
 import moldau.broker.replica.RepairReport;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.upkeep.StrayCleanup;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.TopicImage;
+import moldau.state.group.GroupSnapshot;
 
 /// Collects a broker's metrics and health by querying all its event loops in parallel. The methods block.
 ///
 /// @param shared report the metrics that belong to no event loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
-        RefusedTopics refusedTopics, MirrorBoard mirrors, StrayCleanup strays, List<Consumer<Readings>> shared) {
+        RefusedTopics refusedTopics, MirrorBoard mirrors, StrayCleanup strays, BrokerObserver observer,
+        List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
             "Log directories that are offline after a failure");
@@ -51,7 +60,8 @@ record BrokerVitals(
             Consumer<Readings> tier, FollowerFigures followers, CleanerFigures cleaner, CoordinatorLoads loads,
             int opening) {}
 
-    void tell(Readings to) {
+    void tell(Readings to, Settings settings) {
+        int timeoutMsMax = settings.get(TransactionSettings.TRANSACTION_MAX_TIMEOUT_MS);
         var asked = new ArrayList<Asked<OfLoop>>();
         for (BrokerLoop loop : loops) {
             Shard shard = loop.shard();
@@ -80,7 +90,7 @@ record BrokerVitals(
             known.connections.tell(to);
             known.groups.tell(to);
             known.tier.accept(to);
-            for (PartitionFigures partition : known.partitions) partition.tell(to);
+            for (PartitionFigures partition : known.partitions) partition.tell(to, timeoutMsMax);
             to.value(OPENING, known.opening);
             loads.add(known.loads);
             followers.add(known.followers);
@@ -113,6 +123,7 @@ record BrokerVitals(
         }
         var found = new ArrayList<>(repairs.warnings(node));
         if (ofStrays.await() instanceof LastingFailure it) found.add(it);
+        observer.clients().warning(node).ifPresent(found::add);
         if (uploadFailure != null) {
             found.add(new LastingFailure(LastingFailure.Kind.UPLOADS_FAIL, "",
                     "Node " + node + " cannot upload to remote storage", "Segments stay on the local disk until"
@@ -125,6 +136,23 @@ record BrokerVitals(
                     "The node's log has the cause and the remedy."));
         }
         return found;
+    }
+
+    /// Copies one partition at a time, so that the first copy of many offsets holds no event loop for long.
+    Vitals.OwnGroups groups(ClusterImage image, int node) {
+        var all = new ArrayList<GroupSnapshot>();
+        var shards = new Shards(loops.stream().map(BrokerLoop::shard).toArray(Shard[]::new));
+        TopicImage topic = image.topic(CoordinatorTopics.OFFSETS);
+        boolean isWhole = true;
+        for (int i = 0; topic != null && i < topic.partitionCount(); i++) {
+            if (topic.partition(i).leader() != node) continue;
+            int partition = i;
+            BrokerLoop owner = loops.get(shards.of(topic.id(), i).loop().index());
+            List<GroupSnapshot> groups = queryLoop(owner, () -> owner.local().groups().snapshots(partition)).await();
+            if (groups == null) isWhole = false;
+            else all.addAll(groups);
+        }
+        return new Vitals.OwnGroups(all, isWhole);
     }
 
     /// The replicas that stay offline because bugs have ended them too often.

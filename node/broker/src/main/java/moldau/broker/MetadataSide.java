@@ -25,10 +25,15 @@ import moldau.state.cluster.Controller;
 import moldau.state.cluster.ControllerLimits;
 import moldau.state.cluster.RecordVersions;
 import moldau.wire.record.MetadataRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What makes a node part of the metadata quorum: it hears what is committed, feeds this broker with
 /// it, and runs the controller while this node leads. All on the controller's loop.
 final class MetadataSide implements MetadataListener, SnapshotSource {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataSide.class);
+
     private final World world;
     private final Loop loop;
     private final ControllerLimits limits;
@@ -167,6 +172,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
 
     @Override
     public void leaderChanged(int epoch, int leaderId) {
+        if (leaderId >= 0) LOG.info("Node {} is the active controller in epoch {}", leaderId, epoch);
         elsewhere.leaderMoved();
     }
 

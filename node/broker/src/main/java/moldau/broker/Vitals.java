@@ -23,10 +23,12 @@ import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.metrics.MetadataFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
+import moldau.broker.observer.LagBoard;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.share.QueueRoom;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.group.GroupSnapshot;
 import moldau.wire.mirror.MirrorReport;
 
 /// A node's metrics and health, for callers outside the event loops. Every method blocks its caller, but occupies an
@@ -138,7 +140,7 @@ public final class Vitals {
         var to = new Readings();
         var asked = queryLoop(() -> new Central(centre.quorum(), centre.metadataFigures(), centre.image(),
                 centre.standing(), controller == null ? null : controller.connections()));
-        if (broker != null) broker.tell(to);
+        if (broker != null) broker.tell(to, centre.settings().settings());
         quotas.tell(to);
         plugins.tell(to);
         memory.tell(to);
@@ -185,6 +187,19 @@ public final class Vitals {
     /// Returns the cluster's metadata as this node knows it, or null if the metadata's event loop does not answer.
     public ClusterImage image() {
         return queryLoop(centre::image).await();
+    }
+
+    /// @param isWhole false if a coordinator is loading, or its event loop does not respond
+    public record OwnGroups(List<GroupSnapshot> all, boolean isWhole) {}
+
+    /// Returns the groups that this node coordinates. It must be a broker.
+    public OwnGroups groups(ClusterImage image) {
+        return broker.groups(image, centre.settings().nodeId());
+    }
+
+    /// The node must be a broker.
+    public LagBoard lagBoard() {
+        return broker.observer().lags();
     }
 
     /// Returns a message for each problem that makes this node unhealthy.

@@ -9,12 +9,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
 import moldau.base.World;
+import moldau.base.fault.Planted;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.connection.Apis;
+import moldau.broker.connection.Responder;
+import moldau.broker.observer.ClientObserver;
+import moldau.broker.plugin.NodePlugins;
 import moldau.broker.remote.Peers;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -25,6 +31,8 @@ import moldau.wire.batch.Records;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.DescribeClusterRequest;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.ProduceRequest;
@@ -44,12 +52,25 @@ class NodeLoopsTest {
     private final Link link = new Peers(new Link.Way(client.network(), client.loops().data(0), client.clock(),
             "client", 30_000)).at(new Endpoint("n1", 9092));
     private final Uuid topic;
+    private final Node node;
+    private Consumer<moldau.broker.connection.Request> beforeEach = _ -> {};
 
     NodeLoopsTest() {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(Map.of(
                 "listeners", "PLAINTEXT://n1:9092,CONTROLLER://n1:9093",
                 "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data"))).node();
-        Node node = Node.launch(server, settings, "");
+        node = Node.launch(server, settings, "", NodePlugins.NONE, apis -> new Apis() {
+            @Override
+            public void handle(moldau.broker.connection.Request request, Responder responder) {
+                beforeEach.accept(request);
+                apis.handle(request, responder);
+            }
+
+            @Override
+            public void borrowEnds() {
+                apis.borrowEnds();
+            }
+        });
         assertTrue(universe.runUntil(() -> node.ready().isDone(), 30 * SECOND));
         ask(List.of(CreateTopicsRequest.DEFAULT.withTimeoutMs(10_000).withTopics(List.of(CreateTopicsRequest.Topic
                 .DEFAULT.withName("t").withNumPartitions(PARTITIONS).withReplicationFactor((short) 1)))));
@@ -90,10 +111,14 @@ class NodeLoopsTest {
     }
 
     private ProduceRequest produce(int round) {
+        return produce(round, Head.DEFAULT);
+    }
+
+    private ProduceRequest produce(int round, Head head) {
         var rows = IntStream.range(0, PARTITIONS).mapToObj(partition -> {
             try (var builder = new BatchBuilder()) {
                 builder.begin().append(0, null, value(round, partition));
-                ByteBuffer built = builder.build(Head.DEFAULT);
+                ByteBuffer built = builder.build(head);
                 return new ProduceRequest.Partition(
                         partition, ByteBuffer.allocate(built.remaining()).put(built).flip());
             }
@@ -145,5 +170,34 @@ class NodeLoopsTest {
                 assertEquals(session, response.sessionId());
             }
         }
+    }
+
+    private DescribeClusterResponse.ClientPage clients() {
+        return ((DescribeClusterResponse) ask(List.of(DescribeClusterRequest.DEFAULT
+                .withClientQuery(DescribeClusterRequest.ClientQuery.DEFAULT))).getFirst()).clientPage();
+    }
+
+    @Test
+    void aRetriedBatchCountsAsTrafficButItsRecordsCountOnce() {
+        for (int sequence : List.of(0, 1, 1, 2)) {
+            ask(List.of(produce(sequence, Head.DEFAULT.withProducer(7, (short) 0, sequence))));
+        }
+
+        DescribeClusterResponse.Use use = clients().clients().getFirst().uses().getFirst();
+        assertEquals(List.of(3L * PARTITIONS, 4L * PARTITIONS), List.of(use.recordCount(), use.batchCount()));
+        assertTrue(use.isIdempotent());
+    }
+
+    @Test
+    void aBugInTheObserverEndsItAndChangesNoResponse() {
+        var sound = new NodeLoopsTest();
+        beforeEach = request -> ((ClientObserver) request.watcher()).shareFetched(request, () -> {
+            throw new Planted("observer");
+        }, null);
+
+        assertEquals(sound.ask(List.of(produce(0), produce(1))), ask(List.of(produce(0), produce(1))));
+        assertEquals(sound.fetch(0, 0, -1), fetch(0, 0, -1));
+        assertEquals(List.of(true, false), List.of(sound.clients().isOn(), clients().isOn()));
+        assertEquals(1, node.containment().count());
     }
 }

@@ -105,6 +105,13 @@ public final class Producers {
         return Arrays.stream(all()).anyMatch(each -> each.coordinatorEpoch == FOREIGN_COORDINATOR);
     }
 
+    /// The timestamp of the latest record of the transaction that has been open longest; -1 if none is open.
+    public long oldestTransactionTimestampMs() {
+        return Arrays.stream(slots).filter(each -> each != null && each.transactionStart >= 0)
+                .min(Comparator.comparingLong(each -> each.transactionStart)).map(each -> each.lastTimestampMs)
+                .orElse(-1L);
+    }
+
     /// The ids of the producers whose open transaction has a record at or above `offset`.
     public Set<Long> withOpenRecordsFrom(long offset) {
         var ids = new HashSet<Long>();

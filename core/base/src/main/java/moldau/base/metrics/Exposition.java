@@ -1,6 +1,12 @@
 package moldau.base.metrics;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,22 +29,62 @@ public final class Exposition {
     private static final String PER_SECOND = "persec";
     private static final String PERCENT = "percent";
     /// Metric types whose hyphens are dropped from the name, as Strimzi's dashboards expect.
-    private static final Set<String> ONE_WORD = Set.of("raft-metrics", "broker-metadata-metrics");
+    private static final Set<String> ONE_WORD =
+            Set.of("raft-metrics", "raft-channel-metrics", "broker-metadata-metrics");
 
+    private static final int PIECE_CHARS = 1 << 15;
+
+    private final OutputStream sink;
     private final Recent recent;
     private final long nowNanos;
     private final StringBuilder out = new StringBuilder(1 << 16);
 
-    private Exposition(Recent recent, long nowNanos) {
+    /// The metric of the latest call of [#sample], and its name.
+    private Metric current;
+    private String currentName;
+
+    /// Writes to `sink` piece by piece, so that no page is ever in memory as a whole. Call [#flush] at the end.
+    ///
+    /// @param recent kept from one page to the next
+    public Exposition(OutputStream sink, Recent recent, long nowNanos) {
+        this.sink = sink;
         this.recent = recent;
         this.nowNanos = nowNanos;
     }
 
     /// @param recent kept from one call to the next
     public static String text(Readings readings, Recent recent, long nowNanos) {
-        var text = new Exposition(recent, nowNanos);
-        readings.all().forEach(text::family);
-        return text.out.toString();
+        var bytes = new ByteArrayOutputStream();
+        try {
+            var page = new Exposition(bytes, recent, nowNanos);
+            page.write(readings);
+            page.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    public void write(Readings readings) throws IOException {
+        for (var each : readings.all().entrySet()) family(each.getKey(), each.getValue());
+    }
+
+    /// Writes one value of a gauge. All values of a metric must follow each other.
+    ///
+    /// @param tags alternating names and values
+    public void sample(Metric metric, double value, String... tags) throws IOException {
+        if (metric != current) {
+            current = metric;
+            currentName = name(metric);
+            family(metric, currentName, Map.of());
+        }
+        sample(currentName, Arrays.asList(tags), null, value);
+        if (out.length() >= PIECE_CHARS) flush();
+    }
+
+    public void flush() throws IOException {
+        sink.write(out.toString().getBytes(StandardCharsets.UTF_8));
+        out.setLength(0);
     }
 
     /// The name of a metric, without what a summary adds for its count and sum.
@@ -46,13 +92,15 @@ public final class Exposition {
         String name = metric.name().toLowerCase(Locale.ROOT);
         int end = metric.kind() == Metric.Kind.METER ? name.indexOf(PER_SECOND) : -1;
         String ending = metric.kind() != Metric.Kind.METER ? "" : end < 0 ? "_count" : "_total";
+        // Strimzi's rules tell this attribute from the one of the same name that counts by TLS cipher.
+        if (metric.type().equals("socket-server-metrics") && name.equals("connections")) ending = "_software";
         String type = ONE_WORD.contains(metric.type()) ? metric.type().replace("-", "") : metric.type();
         String whole = metric.domain() + "_" + (type.isEmpty() ? "" : type + "_")
                 + (end < 0 ? name : name.substring(0, end)) + ending;
         return word(whole.toLowerCase(Locale.ROOT), true);
     }
 
-    private void family(Metric metric, Map<List<String>, Reading> readings) {
+    private void family(Metric metric, Map<List<String>, Reading> readings) throws IOException {
         String name = name(metric);
         family(metric, name, readings);
         // Strimzi's exporter rules put an underscore before "percent", so export that name too.
@@ -61,15 +109,16 @@ public final class Exposition {
         }
     }
 
-    private void family(Metric metric, String name, Map<List<String>, Reading> readings) {
+    private void family(Metric metric, String name, Map<List<String>, Reading> readings) throws IOException {
         out.append("# HELP ").append(name).append(' ').append(escaped(metric.help(), false)).append('\n');
         out.append("# TYPE ").append(name).append(' ').append(switch (metric.kind()) {
             case GAUGE, ATTRIBUTE -> "gauge";
             case METER, TOTAL -> "counter";
             case HISTOGRAM, TIMES, TIMER -> "summary";
         }).append('\n');
-        readings.forEach((tags, reading) -> {
-            switch (reading) {
+        for (var each : readings.entrySet()) {
+            List<String> tags = each.getKey();
+            switch (each.getValue()) {
                 case Reading.Value(double value) -> sample(name, tags, null, value);
                 case Reading.Count(long count) -> sample(name, tags, null, count);
                 case Reading.Text(String text) -> {
@@ -79,7 +128,8 @@ public final class Exposition {
                 }
                 case Reading.Values(HistogramSnapshot spread) -> summary(metric, name, tags, spread);
             }
-        });
+            if (out.length() >= PIECE_CHARS) flush();
+        }
     }
 
     private void summary(Metric metric, String name, List<String> tags, HistogramSnapshot all) {

@@ -69,7 +69,10 @@ public final class Decisions {
     }
 
     synchronized void report(Audit audit) {
-        for (Asked each : refusals) report(each, audit);
+        for (Asked each : refusals) {
+            report(each, audit);
+            request.watcher().denied(request, each.operation, each.type, String.valueOf(each.name));
+        }
         if (unnamed == 0) return;
         LOG.info("{} at {} was denied {} more resources in the same {} request",
                 Printable.of(request.principal().toString()), request.host(), unnamed, request.api().apiName());

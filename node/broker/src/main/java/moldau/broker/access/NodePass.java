@@ -61,16 +61,30 @@ public final class NodePass {
         for (String line : pass.split("\n", 2)) applyLine(line, image, client);
     }
 
-    private static void applyLine(String pass, ClusterImage image, ClientConnection client) {
-        String[] parts = pass.split(" ");
+    /// Marks a node's own client on a broker where no permission depends on that. An invalid pass is ignored.
+    public static void recognize(String pass, ClusterImage image, ClientConnection client) {
+        for (String line : pass.split("\n", 2)) {
+            String subject = subject(line, image);
+            if (SELF.equals(subject) || CONSOLE.equals(subject)) applyLine(line, image, client);
+        }
+    }
+
+    /// Returns null unless a registered broker has signed the line.
+    private static String subject(String line, ClusterImage image) {
+        String[] parts = line.split(" ");
         BrokerImage issuer = parts.length == 3 && parts[0].matches("\\d{1,10}")
                 && Long.parseLong(parts[0]) <= Integer.MAX_VALUE ? image.broker(Integer.parseInt(parts[0])) : null;
-        if (issuer == null || !MessageDigest.isEqual(bytes(signed(issuer, parts[1])), bytes(pass))) {
+        return issuer != null && MessageDigest.isEqual(bytes(signed(issuer, parts[1])), bytes(line)) ? parts[1] : null;
+    }
+
+    private static void applyLine(String pass, ClusterImage image, ClientConnection client) {
+        String subject = subject(pass, image);
+        if (subject == null) {
             throw new Malformed("the client presented a node pass that no registered broker has signed");
         }
-        if (parts[1].equals(SELF)) client.worksForNode();
-        else if (parts[1].equals(CONSOLE)) ConsoleClient.confirm(client);
-        else client.worksFor(parts[1]);
+        if (subject.equals(SELF)) client.worksForNode();
+        else if (subject.equals(CONSOLE)) ConsoleClient.confirm(client);
+        else client.worksFor(subject);
     }
 
     private static byte[] bytes(String text) {

@@ -92,10 +92,14 @@ final class TopicScreens {
 
     /// Everybody may ask where the nodes are.
     static Screened describeCluster(Access access, DescribeClusterRequest question) {
-        if (!question.includeClusterAuthorizedOperations() && !question.includeDeletedTopics()) {
+        short denial = ObserverScreens.denial(access, question);
+        if (denial != Errors.NONE) return Screened.refused(DescribeClusterResponse.DEFAULT.withErrorCode(denial));
+        if (!question.includeClusterAuthorizedOperations() && !question.includeDeletedTopics()
+                && !ObserverScreens.isAsked(question)) {
             return Screened.all(question);
         }
-        return Screened.part(question, DescribeClusterResponse.class, answer -> answer
+        return Screened.part(question, DescribeClusterResponse.class, answer -> ObserverScreens
+                .visible(access, question, answer)
                 .withDeletedTopics(answer.deletedTopics().stream()
                         .filter(topic -> access.sees(AclOperation.DESCRIBE, ResourceType.TOPIC, topic.name())).toList())
                 .withClusterAuthorizedOperations(ofCluster(access, answer.clusterAuthorizedOperations())));

@@ -24,6 +24,7 @@ import moldau.broker.coordinator.TransactionCoordinators;
 import moldau.broker.fetch.Fetch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.mirror.MirrorBoard;
+import moldau.broker.observer.BrokerObserver;
 import moldau.broker.partition.Shards;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.share.ShareLoop;
@@ -43,7 +44,7 @@ public final class BrokerApis {
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
-            ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit) {
+            ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit, BrokerObserver observer) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -56,13 +57,13 @@ public final class BrokerApis {
         public static Shared of(Parts parts) {
             var produce = new Produce(
                     parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                    parts.schemaIds(), parts.firstBatches(), parts.audit());
+                    parts.schemaIds(), parts.firstBatches(), parts.audit(), parts.observer().clients());
             return new Shared(produce, new Fetch(parts.shards(), parts.random(),
                     parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
                             ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas(),
                             parts.plugins().authorizer() != null),
-                    parts.audit().uses()));
+                    parts.audit().uses(), parts.observer().clients()));
         }
     }
 
@@ -81,7 +82,8 @@ public final class BrokerApis {
                 shards, parts.clusterId(), parts.nodeId(), parts.autoCreation()));
         table.put(Api.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitions(
                 shards, parts.settings().get(BrokerSettings.MAX_REQUEST_PARTITION_SIZE_LIMIT)));
-        table.put(Api.DESCRIBE_CLUSTER, new DescribeCluster(shards, parts.clusterId(), parts.nodeId()));
+        table.put(Api.DESCRIBE_CLUSTER, new DescribeCluster(shards, parts.clusterId(), parts.nodeId(),
+                new ObserverQueries(parts.nodeId(), shards, parts.locals(), parts.observer())));
         table.put(Api.DESCRIBE_CONFIGS, new DescribeConfigs(
                 parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report));
         table.put(Api.LIST_CONFIG_RESOURCES, new ListConfigResources(shards));
@@ -142,7 +144,7 @@ public final class BrokerApis {
         table.put(Api.DELETE_SHARE_GROUP_STATE, groups::state);
         table.put(Api.READ_SHARE_GROUP_STATE_SUMMARY, groups::state);
         var fetches = new ShareFetches(parts.shards(), loops, parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                parts.audit().uses());
+                parts.audit().uses(), parts.observer().clients());
         table.put(Api.SHARE_FETCH, fetches::fetch);
         table.put(Api.SHARE_ACKNOWLEDGE, fetches::acknowledge);
         var offsets = new ShareGroupOffsets(groups, routing, parts.shards(), loops);
@@ -154,7 +156,7 @@ public final class BrokerApis {
 
     private static void groups(Map<Api, Handler> table, Parts parts) {
         var routing = new GroupRouting(parts.nodeId(), parts.shards(),
-                parts.each(Local::groups, GroupCoordinators[]::new));
+                parts.each(Local::groups, GroupCoordinators[]::new), parts.observer().clients());
         var membership = new GroupMembership(routing);
         table.put(Api.JOIN_GROUP, membership::join);
         table.put(Api.SYNC_GROUP, membership::sync);

@@ -23,8 +23,10 @@ public final class DescribeCluster implements Handler {
     private final Shards shards;
     private final String clusterId;
     private final int nodeId;
+    private final ObserverQueries observer;
 
-    public DescribeCluster(Shards shards, String clusterId, int nodeId) {
+    DescribeCluster(Shards shards, String clusterId, int nodeId, ObserverQueries observer) {
+        this.observer = observer;
         this.shards = shards;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
@@ -41,9 +43,10 @@ public final class DescribeCluster implements Handler {
             return;
         }
         ClusterImage image = shards.on(request.loop()).image();
-        responder.send(new DescribeClusterResponse(0, Errors.NONE, null, BROKERS, clusterId, nodeId,
+        var cluster = new DescribeClusterResponse(0, Errors.NONE, null, BROKERS, clusterId, nodeId,
                 brokers(image, request.listener().name(), body.includeFencedBrokers()), operations,
-                body.includeDeletedTopics() ? deletedTopics(image) : List.of())::write);
+                body.includeDeletedTopics() ? deletedTopics(image) : List.of());
+        observer.answer(request, body, cluster, responder);
     }
 
     private static List<DescribeClusterResponse.DeletedTopic> deletedTopics(ClusterImage image) {

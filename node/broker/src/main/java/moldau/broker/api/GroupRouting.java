@@ -9,6 +9,7 @@ import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.GroupCoordinators.Client;
 import moldau.broker.coordinator.GroupCoordinators.MemberLink;
 import moldau.broker.coordinator.GroupCoordinators.Question;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.Refusal;
@@ -16,10 +17,12 @@ import moldau.state.Refusal;
 /// The way from a group's id to the coordinator that serves it, and back with the answer.
 final class GroupRouting {
     private final Routing routing;
+    private final ClientObserver observer;
     private final GroupCoordinators[] coordinators;
 
     /// @param coordinators one for each shard
-    GroupRouting(int nodeId, Shards shards, GroupCoordinators[] coordinators) {
+    GroupRouting(int nodeId, Shards shards, GroupCoordinators[] coordinators, ClientObserver observer) {
+        this.observer = observer;
         this.routing = new Routing(nodeId, shards, CoordinatorTopics.OFFSETS);
         this.coordinators = coordinators;
     }
@@ -35,6 +38,7 @@ final class GroupRouting {
     /// closes.
     <A> void askAsMember(
             Request request, String group, Question<A> question, Consumer<A> answer, Consumer<Refusal> refused) {
+        observer.actsAsMember(request, group);
         Presence presence = request.client().presence();
         request.client().whenClosed(GroupRouting.class, () -> {
             for (GroupCoordinators each : coordinators) each.closed(presence);

@@ -53,13 +53,14 @@ final class Guarded implements Handler {
     static Map<Api, Handler> all(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Audit audit) {
         // The audit log needs each NodePass too, to tell a node's schema registry from a client that takes its name.
-        if (policy == null && !audit.isOn()) return table;
+        boolean needsPasses = policy != null || audit.isOn();
         var guarded = new EnumMap<Api, Handler>(Api.class);
         table.forEach((api, handler) -> guarded.put(api, policy == null || Rights.of(api) instanceof Rights.Right.None
                 ? handler : new Guarded(api, handler, policy, images, audit)));
         guarded.computeIfPresent(Api.API_VERSIONS, (_, versions) -> (request, responder) -> {
             String pass = request.nodePass();
-            if (pass != null) NodePass.apply(pass, images.apply(request.loop()), request.client());
+            if (pass != null && needsPasses) NodePass.apply(pass, images.apply(request.loop()), request.client());
+            else if (pass != null) NodePass.recognize(pass, images.apply(request.loop()), request.client());
             versions.handle(request, responder);
         });
         return guarded;

@@ -8,6 +8,7 @@ import moldau.broker.audit.SchemaWrites;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
@@ -27,12 +28,14 @@ public final class Produce implements Handler {
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
     private final FirstUses uses;
+    private final ClientObserver observer;
     private final SchemaWrites schemaWrites;
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
     Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds,
-            FirstBatches firstBatches, NodeAudit audit) {
+            FirstBatches firstBatches, NodeAudit audit, ClientObserver observer) {
+        this.observer = observer;
         this.uses = audit.uses();
         this.schemaWrites = audit.schemas();
         this.shards = shards;
@@ -49,7 +52,7 @@ public final class Produce implements Handler {
     public void handle(Request request, Responder responder) {
         ProduceRequest body = Bodies.read(request, ProduceRequest::read);
         Shard home = shards.on(request.loop());
-        var producing = new Producing(request, body, responder, home, answers, firstBatches);
+        var producing = new Producing(request, body, responder, home, answers, firstBatches, observer);
         boolean legalAcks = body.acks() == -1 || body.acks() == 0 || body.acks() == 1;
         long owners = 0;
         for (ProduceRequest.Topic topic : body.topicData()) {

@@ -10,6 +10,7 @@ import moldau.broker.audit.SchemaWrites;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.Refused;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Waiter;
@@ -41,6 +42,7 @@ final class Producing implements Shard.Written {
     private final Shard home;
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
+    private final ClientObserver observer;
     private final ArrayList<Part> parts = new ArrayList<>(1);
     /// The parts without a result, plus one until all parts have been handed to their owners. The owners count down on
     /// their own event loops, so that only the last result has to wake the connection's loop.
@@ -52,7 +54,8 @@ final class Producing implements Shard.Written {
 
     Producing(
             Request request, ProduceRequest body, Responder responder, Shard home,
-            ProduceAnswers answers, FirstBatches firstBatches) {
+            ProduceAnswers answers, FirstBatches firstBatches, ClientObserver observer) {
+        this.observer = observer;
         this.request = request;
         this.body = body;
         this.responder = responder;
@@ -76,7 +79,8 @@ final class Producing implements Shard.Written {
 
     /// The next partition's share, in the order of the request.
     Part part(ProduceRequest.Topic asked, ProduceRequest.Partition row) {
-        var part = new Part(asked, row.index(), ProducerStamp.of(row.records()));
+        var part = new Part(asked, row.index(), ProducerStamp.of(row.records()),
+                row.records() == null ? 0 : row.records().remaining());
         parts.add(part);
         missing.incrementAndGet();
         return part;
@@ -120,6 +124,7 @@ final class Producing implements Shard.Written {
             timer.cancel();
         }
         if (isAudited) parts.forEach(Part::audit);
+        observer.produced(request, parts);
         if (body.acks() != NONE) {
             responder.send((out, version) -> answers.write(out, version, this, request, home.image()));
             return;
@@ -147,10 +152,12 @@ final class Producing implements Shard.Written {
     }
 
     /// One partition's share. Filled on the partition's loop, read on the connection's.
-    final class Part implements Waiter {
+    final class Part implements Waiter, ClientObserver.Write {
         private final ProduceRequest.Topic asked;
         private final int index;
         private final ProducerStamp stamp;
+        private final int bytes;
+        private boolean isDuplicate;
         private TopicImage topic;
         private Partition partition;
         /// The outbox of the partition's loop; null if that is the connection's loop.
@@ -167,7 +174,8 @@ final class Producing implements Shard.Written {
         long startOffset = -1;
         List<Validated.RecordError> recordErrors = List.of();
 
-        Part(ProduceRequest.Topic asked, int index, ProducerStamp stamp) {
+        Part(ProduceRequest.Topic asked, int index, ProducerStamp stamp, int bytes) {
+            this.bytes = bytes;
             this.asked = asked;
             this.index = index;
             this.stamp = stamp;
@@ -203,7 +211,28 @@ final class Producing implements Shard.Written {
             return body.acks() == ALL;
         }
 
-        WriteKind kind() {
+        @Override
+        public int bytes() {
+            return bytes;
+        }
+
+        @Override
+        public long newRecords() {
+            return isDuplicate || baseOffset < 0 ? 0 : Math.max(0, lastOffset - baseOffset + 1);
+        }
+
+        @Override
+        public short acks() {
+            return body.acks();
+        }
+
+        @Override
+        public short error() {
+            return error;
+        }
+
+        @Override
+        public WriteKind kind() {
             if (body.acks() == NONE) return WriteKind.UNACKNOWLEDGED;
             return wantsAll() && stamp.producerId() >= 0 ? WriteKind.IDEMPOTENT : WriteKind.PLAIN;
         }
@@ -213,7 +242,8 @@ final class Producing implements Shard.Written {
         }
 
         /// @return null if it is not known
-        TopicImage topic() {
+        @Override
+        public TopicImage topic() {
             return topic;
         }
 
@@ -257,6 +287,7 @@ final class Producing implements Shard.Written {
         /// The producer sent it before: it is told where it went, once it is committed.
         void duplicate(Partition partition, Appended.Duplicate same, Refused refused) {
             this.partition = partition;
+            isDuplicate = true;
             baseOffset = same.baseOffset();
             lastOffset = same.lastOffset();
             appendTimeMs = same.timestampMs();

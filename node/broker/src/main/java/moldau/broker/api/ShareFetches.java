@@ -12,6 +12,7 @@ import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Requester;
 import moldau.broker.connection.Responder;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Shards;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.share.SharePartitions;
@@ -43,9 +44,11 @@ final class ShareFetches {
     private final ShareSessions sessions;
     private final int bytesMax;
     private final FirstUses uses;
+    private final ClientObserver observer;
 
     /// @param bytesMax `fetch.max.bytes`
-    ShareFetches(Shards shards, ShareLoop[] loops, int bytesMax, FirstUses uses) {
+    ShareFetches(Shards shards, ShareLoop[] loops, int bytesMax, FirstUses uses, ClientObserver observer) {
+        this.observer = observer;
         this.uses = uses;
         this.shards = shards;
         this.loops = loops;
@@ -101,8 +104,11 @@ final class ShareFetches {
             return;
         }
         var answer = new ShareFetchAnswer(image(request), request.listener().name());
-        var both = new Gather<Boolean>(request,
-                _ -> responder.send(answer.fetched(lockMs(request, member))::write));
+        var both = new Gather<Boolean>(request, _ -> {
+            ShareFetchResponse response = answer.fetched(lockMs(request, member));
+            observer.shareFetched(request, step.rotation() == null ? List.of() : step.rotation().topics(), response);
+            responder.send(response::write);
+        });
         var acknowledged = both.slot();
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
         // The quota is checked before records are acquired, so that those it holds back stay available to other

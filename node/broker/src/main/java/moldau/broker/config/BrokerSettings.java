@@ -241,6 +241,14 @@ public final class BrokerSettings {
             TABLE.add(ofString("moldau.metrics.listeners", "").internal()
                     .note("Another address for metrics and health checks only, such as `http://0.0.0.0:9404`. Anyone "
                             + "who reaches it can read the names of topics and groups."));
+    public static final Setting<Integer> MOLDAU_METRICS_LAG_SERIES_MAX =
+            TABLE.add(ofInt("moldau.metrics.lag.series.max", 100_000).atLeast(0).internal()
+                    .note("Past so many lag series of single partitions on a node, groups without members report only "
+                            + "their sums for each topic. A partition has up to four series."));
+    public static final Setting<Boolean> MOLDAU_OBSERVER_ENABLE =
+            TABLE.add(ofBoolean("moldau.observer.enable", true).clusterWide().internal()
+                    .note("Whether brokers count who writes and reads, and log and keep the events of groups, for "
+                            + "`moldau clients` and `moldau group explain`."));
     public static final Setting<String> MOLDAU_REGISTRY_LISTENERS =
             TABLE.add(ofString("moldau.registry.listeners", "").internal()
                     .note("Another address for the schema registry only, such as `http://0.0.0.0:8081`. With `http`, "

@@ -3,6 +3,7 @@ package moldau.broker.config;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import moldau.base.Printable;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
@@ -68,7 +69,7 @@ public final class DisconnectConfigs implements DisconnectPolicy {
     @Override
     public void removed(Removal it) {
         LOG.info("Removing member {} (client {} at {}) from group {}: its connection closed {} ms ago, and it has sent"
-                + " no heartbeat for {} ms", it.memberId(), it.last().clientId(), it.last().host(), it.groupId(),
-                it.closedMs(), it.silentMs());
+                + " no heartbeat for {} ms", Printable.of(it.memberId()), Printable.of(it.last().clientId()),
+                it.last().host(), Printable.of(it.groupId()), it.closedMs(), it.silentMs());
     }
 }

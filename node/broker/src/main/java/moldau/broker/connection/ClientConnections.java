@@ -32,7 +32,7 @@ public final class ClientConnections {
     private final ResponseWriter responses;
     private final ResponseMemory memory;
     private final RequestMeters meters = new RequestMeters();
-    private final ConnectionMeters connections = new ConnectionMeters();
+    private final ConnectionMeters connections;
     private final LinkedHashSet<ClientConnection> open = new LinkedHashSet<>();
     private final ArrayList<ClientConnection> starved = new ArrayList<>();
     private final LoopLoad load;
@@ -41,6 +41,7 @@ public final class ClientConnections {
     /// The connections of all loops that serve the same listeners, by the loop's index; empty if none can move.
     private List<ClientConnections> neighbours = List.of();
     private Containment containment;
+    private ConnectionWatcher watcher = ConnectionWatcher.NONE;
     private boolean stopped;
 
     /// @param admission where everybody is counted who comes in, and told from here who leaves
@@ -55,6 +56,7 @@ public final class ClientConnections {
         this.bills = bills;
         this.apis = apis;
         this.refusals = refusals;
+        this.connections = new ConnectionMeters(clock);
         this.responses = new ResponseWriter(loop.buffers(), meters);
         this.memory = new ResponseMemory(loop, clock);
         this.load = new LoopLoad(loop, clock.nowNanos());
@@ -64,6 +66,15 @@ public final class ClientConnections {
     /// Who hears of bugs. Called before [#start].
     public void containment(Containment containment) {
         this.containment = containment;
+    }
+
+    /// Called before [#start].
+    public void watcher(ConnectionWatcher it) {
+        watcher = it;
+    }
+
+    ConnectionWatcher watcher() {
+        return watcher;
     }
 
     /// Lets connections move between these loops. Called before [#start].
@@ -140,6 +151,7 @@ public final class ClientConnections {
     void closed(ClientConnection it) {
         open.remove(it);
         connections.went(it);
+        watcher.closed(it);
         admission.leaves(it.listener().name(), it.peer());
     }
 

@@ -124,7 +124,10 @@ final class PendingResponse implements Responder {
     private int settle(long answerBytes, int saidMs) {
         int ms = request.bill().settle(answerBytes, saidMs);
         meters().throttle.add(ms * 1_000_000L);
-        if (ms > 0) client.mute(ms, request.bill()::unmuted);
+        if (ms > 0) {
+            client.mute(ms, request.bill()::unmuted);
+            all.watcher().throttled(request, ms);
+        }
         return ms;
     }
 

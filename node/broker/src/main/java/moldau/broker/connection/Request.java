@@ -261,6 +261,10 @@ public final class Request implements Requester {
         return client.listener();
     }
 
+    public ConnectionWatcher watcher() {
+        return client.first().watcher();
+    }
+
     /// What lives as long as the connection.
     public ClientConnection client() {
         return client;

@@ -1,6 +1,7 @@
 package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import moldau.base.fault.Malformed;
 import moldau.wire.WireReader;
 import moldau.wire.conversation.NodePassTag;
@@ -29,18 +30,21 @@ final class RequestHeaders {
         boolean offered = listener.controller() ? api.onController() : api.onBroker();
         if (!offered) throw new Malformed(api + " is not offered on listener " + listener.name());
         boolean known = api.supports(version);
-        if (!known && api != Api.API_VERSIONS) {
-            throw new Malformed(api + " version " + version + " is not supported");
+        boolean isRefused = !known && api != Api.API_VERSIONS;
+        boolean isOutdated = version >= 0 && version < api.versionMin();
+        if (isRefused && !isOutdated) throw new Malformed(api + " version " + version + " is not supported");
+        String clientId = Objects.requireNonNullElse(in.stringOrNull(false), "");
+        if (isRefused) {
+            from.first().watcher().outdated(new Request(from, api, version, correlationId, clientId, frame, nowNanos));
+            throw new Malformed(api + " version " + version + " is not supported: client " + clientId + " is too old");
         }
-        String clientId = in.stringOrNull(false);
         String pass = null;
         if (known && api.isFlexible(version)) {
             if (api == Api.API_VERSIONS) pass = NodePassTag.read(in);
             else in.skipTags();
         }
         frame.position(in.position());
-        var request = new Request(
-                from, api, version, correlationId, clientId == null ? "" : clientId, frame, nowNanos);
+        var request = new Request(from, api, version, correlationId, clientId, frame, nowNanos);
         request.nodePass(pass);
         return request;
     }

@@ -101,6 +101,7 @@ public final class ClusterFeed {
             untold.get(i).add(() -> of.apply(delta, offset, () -> report(index, sequence)));
             tell(i);
         }
+        MetadataEventLog.write(delta);
         return true;
     }
 

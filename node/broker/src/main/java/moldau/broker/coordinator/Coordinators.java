@@ -13,10 +13,15 @@ import moldau.state.Machine;
 import moldau.state.PendingReply;
 import moldau.state.Refusal;
 import moldau.state.Reply;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// One shard's coordinators for one internal topic, with a state machine for each partition that it leads. On the
 /// shard's loop.
 final class Coordinators<R, M extends Machine<R>> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Coordinators.class);
+
     private final String topic;
     private final RecordFormat<R> format;
     private final Supplier<M> making;
@@ -63,7 +68,12 @@ final class Coordinators<R, M extends Machine<R>> {
         first.accept(hosted);
         partition.shard().witness().saw("coordinates", new ObservedCoordinator<>(partition, hosted, format, making),
                 partition.name().partition(), partition.leaderEpoch());
-        hosted.start(firstOffset, ms -> loadTimes = loadTimes.plus(ms));
+        hosted.start(firstOffset, ms -> {
+            loadTimes = loadTimes.plus(ms);
+            // A new cluster has a hundred empty partitions, which say nothing.
+            if (partition.log().endOffset() == 0) return;
+            LOG.info("Loaded {} in {} ms. This broker is now its coordinator", partition.name(), ms);
+        });
     }
 
     void leadsNoMore(Partition partition) {

@@ -3,6 +3,7 @@ package moldau.broker.coordinator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -11,6 +12,7 @@ import moldau.base.Task;
 import moldau.base.metrics.Durations;
 import moldau.broker.connection.Presence;
 import moldau.broker.metrics.GroupFigures;
+import moldau.broker.observer.GroupHistories;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -21,7 +23,9 @@ import moldau.state.Reply;
 import moldau.state.Transaction;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.TopicImage;
 import moldau.state.group.GroupCoordinator;
+import moldau.state.group.GroupSnapshot;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.GroupEvent;
@@ -32,6 +36,7 @@ import moldau.state.group.consumer.ConsumerLimits;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.group.streams.StreamsLimits;
 import moldau.wire.WireWriter;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -39,6 +44,7 @@ import moldau.wire.message.ListGroupsResponse;
 /// there. On the shard's loop.
 public final class GroupCoordinators implements Component {
     private final Shard shard;
+    private final GroupHistories histories;
     private final Coordinators<GroupRecord, GroupCoordinator> coordinators;
     /// Of coordinators that have ended, so that the sums never fall.
     private final EnumMap<GroupEvent, Long> formerEvents = new EnumMap<>(GroupEvent.class);
@@ -63,7 +69,8 @@ public final class GroupCoordinators implements Component {
     public GroupCoordinators(
             Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
             StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, int commitTimeoutMs, Random random,
-            BiConsumer<Partition, RuntimeException> cannotLoad) {
+            GroupHistories histories, BiConsumer<Partition, RuntimeException> cannotLoad) {
+        this.histories = histories;
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
         this.coordinators = new Coordinators<>(shard, CoordinatorTopics.OFFSETS, FORMAT,
@@ -74,8 +81,10 @@ public final class GroupCoordinators implements Component {
 
     @Override
     public void leads(Partition partition) {
-        coordinators.leads(partition,
-                hosted -> hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs()));
+        coordinators.leads(partition, hosted -> {
+            hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs());
+            hosted.machine().observations().listener(histories);
+        });
     }
 
     @Override
@@ -121,6 +130,22 @@ public final class GroupCoordinators implements Component {
         }
         return new GroupFigures(groups, events, offsets,
                 new GroupFigures.Partitions(active, loading, failed));
+    }
+
+    /// Returns the groups of a partition, or null unless this broker has loaded it.
+    public List<GroupSnapshot> snapshots(int partition) {
+        var hosted = coordinators.at(partition);
+        return hosted != null && hosted.isActive() ? hosted.machine().observations().snapshots() : null;
+    }
+
+    /// Describes what has been observed of a group, if this shard coordinates it.
+    public DescribeClusterResponse.GroupActivity activity(String group) {
+        TopicImage topic = shard.image().topic(CoordinatorTopics.OFFSETS);
+        var hosted = topic == null ? null
+                : coordinators.at(CoordinatorTopics.partitionOf(group, topic.partitionCount()));
+        if (hosted == null || !hosted.isActive()) return DescribeClusterResponse.GroupActivity.DEFAULT;
+        return histories.describe(group,
+                () -> hosted.machine().observations().activity(group, shard.clock().nowMs(), shard.clock().wallMs()));
     }
 
     /// Consumer groups look at topics that changed, and committed offsets of deleted topics go with

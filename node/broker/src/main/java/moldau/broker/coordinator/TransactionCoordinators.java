@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import moldau.base.Printable;
 import moldau.base.metrics.Durations;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -22,10 +23,15 @@ import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
 import moldau.wire.message.EndTxnRequest;
 import moldau.wire.message.EndTxnResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The transaction coordinators of one shard: one for each partition of `__transaction_state` that we
 /// lead there. On the shard's loop.
 public final class TransactionCoordinators implements Component {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionCoordinators.class);
+
     /// How long a write may wait for replication. Producers wait at least this long for a response.
     private static final int COMMIT_TIMEOUT_MS = 30_000;
     private static final long NO_ID = -1;
@@ -64,6 +70,8 @@ public final class TransactionCoordinators implements Component {
     public void leads(Partition partition) {
         coordinators.leads(partition, hosted -> {
             hosted.machine().calendar(shard.clock().nowMs(), shard.clock().wallMs());
+            hosted.machine().onTimeout((id, timeoutMs) -> LOG.info(
+                    "Aborting the transaction of {}: it has been open for over {} ms", Printable.of(id), timeoutMs));
             markers.follow(hosted);
         });
     }

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import moldau.base.Disk;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Throttle;
 import moldau.log.AbortedTransaction;
 import moldau.wire.Uuid;
@@ -11,7 +12,7 @@ import moldau.wire.message.FetchResponse;
 
 /// One partition a fetch asks for, and what was found there this time. Kept by its session from one
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
-public final class Asked {
+public final class Asked implements ClientObserver.Read {
     /// What one of these takes of the heap, with its place in a session or in a fetch that waits.
     static final int HEAP_BYTES = 320;
     static final Comparator<Asked> BY_RANK = Comparator.comparingLong(each -> each.rank);
@@ -113,7 +114,28 @@ public final class Asked {
         if (aborted != null) aborted = List.of();
     }
 
-    int recordBytes() {
+    @Override
+    public String topic() {
+        return topic;
+    }
+
+    @Override
+    public int partition() {
+        return partition;
+    }
+
+    @Override
+    public long offset() {
+        return fetchOffset;
+    }
+
+    @Override
+    public short error() {
+        return error;
+    }
+
+    @Override
+    public int recordBytes() {
         return records != null ? records.bytes() : heapRecords != null ? heapRecords.remaining() : 0;
     }
 

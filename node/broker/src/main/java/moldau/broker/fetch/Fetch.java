@@ -11,6 +11,7 @@ import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.fetch.FetchSession.Key;
 import moldau.broker.fetch.FetchSessions.Found;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.plugin.ReplicaChooser;
@@ -39,6 +40,7 @@ public final class Fetch {
     private final FetchAnswers answers = new FetchAnswers();
     private final Choice choice;
     private final FirstUses uses;
+    private final ClientObserver observer;
 
     /// How reads are bounded and spread.
     ///
@@ -54,7 +56,9 @@ public final class Fetch {
     }
 
     /// @param sessionsMax `max.incremental.fetch.session.cache.slots`
-    public Fetch(Shards shards, Random random, int sessionsMax, Choice choice, FirstUses uses) {
+    public Fetch(Shards shards, Random random, int sessionsMax, Choice choice, FirstUses uses,
+            ClientObserver observer) {
+        this.observer = observer;
         this.uses = uses;
         this.shards = shards;
         this.choice = choice;
@@ -146,11 +150,13 @@ public final class Fetch {
         Collection<Asked> due = isKept ? session.partitions.takeDue(terms, home) : asked;
         FetchWatches watches = isKept ? session.partitions.watches() : FetchWatches.ofOneRequest();
         if (uses.isOn()) audit(request, home, follower, due);
+        if (follower < 0) observer.fetching(request, terms.committedOnly());
         String listener = request.listener().name();
         var reading = new Reading(terms, request, due, watches, shards, read -> {
             if (session != null) session.answered(read);
             List<Asked> told = told(answer, read);
             count(told, home, follower);
+            if (follower < 0) observer.fetched(request, read);
             if (lacksMemory && told.stream().noneMatch(Asked::hasRecords)) {
                 request.client().mute(Math.min(body.maxWaitMs(), REST_MS_MAX), () -> {});
             }

@@ -2,6 +2,7 @@ package moldau.broker.metadata;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import moldau.base.metrics.Readings;
 import moldau.replication.raft.Answer;
 import moldau.replication.raft.OffsetAndEpoch;
 import moldau.replication.raft.ReplicaKey;
@@ -36,6 +37,9 @@ public interface Courier {
 
     /// A leader has said where it listens, which the voters of this node's log may not know yet.
     default void announced(int leaderId, List<Voter.Listener> listeners) {}
+
+    /// Reports the metrics of its connections. On any thread.
+    default void tell(Readings to) {}
 
     /// Asks for a piece of a snapshot.
     void fetchSnapshot(int from, SnapshotAsk ask, PieceReply reply);

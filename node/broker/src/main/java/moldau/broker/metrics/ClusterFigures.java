@@ -13,7 +13,7 @@ public final class ClusterFigures {
     private static final Metric FENCED_BROKERS = gauge(
             "FencedBrokerCount", "Registered brokers that are fenced");
     private static final Metric LEAVING_BROKERS = gauge(
-            "ControlledShutdownBrokerCount", "Brokers in controlled shutdown");
+            "ControlledShutdownBrokerCount", "Brokers that have begun a controlled shutdown, and not started again");
     private static final Metric TOPICS = gauge("GlobalTopicCount", "Topics in the cluster");
     private static final Metric PARTITIONS = gauge("GlobalPartitionCount", "Partitions in the cluster");
     private static final Metric OFFLINE = gauge("OfflinePartitionsCount", "Partitions without a leader");
@@ -35,8 +35,8 @@ public final class ClusterFigures {
         for (var entry : image.brokers()) {
             BrokerImage each = entry.getValue();
             if (each.fenced()) fenced++;
-            else if (each.stopping()) leaving++;
             else active++;
+            if (each.stopping()) leaving++;
             to.value(REGISTRATION, each.fenced() ? 10 : each.stopping() ? 20 : 30, "broker", entry.getKey().toString());
         }
         int offline = 0;

@@ -10,10 +10,14 @@ import moldau.base.metrics.Readings;
 /// @param failed partitions that have not been replicated for ten seconds because of errors
 /// @param requests fetch requests since the start
 /// @param bytes of records fetched since the start
-public record FollowerFigures(String fetcher, List<Lag> lags, int failed, long requests, long bytes) {
+/// @param rates the fetches per second that each fetcher with partitions has lately completed
+public record FollowerFigures(
+        String fetcher, List<Lag> lags, int failed, long requests, long bytes, List<Double> rates) {
     private static final String SERVER = "kafka.server";
     private static final Metric MAX_LAG = Metric.gauge(SERVER, "ReplicaFetcherManager", "MaxLag",
             "Largest lag of a follower on this broker behind its leader's high watermark, in records");
+    private static final Metric MIN_RATE = Metric.gauge(SERVER, "ReplicaFetcherManager", "MinFetchRate",
+            "Fetches per second of this broker's slowest replica fetcher; 0 if it follows no partition");
     private static final Metric FAILED = Metric.gauge(SERVER, "ReplicaFetcherManager", "FailedPartitionsCount",
             "Followers on this broker whose fetches have been failing for ten seconds or more");
     private static final Metric LAG = Metric.gauge(SERVER, "FetcherLagMetrics", "ConsumerLag",
@@ -43,6 +47,8 @@ public record FollowerFigures(String fetcher, List<Lag> lags, int failed, long r
         }
         if (!isWhole) return;
         to.value(MAX_LAG, most, "clientId", "Replica");
+        to.value(MIN_RATE, loops.stream().flatMap(each -> each.rates.stream()).min(Double::compare).orElse(0.0),
+                "clientId", "Replica");
         to.value(FAILED, failed, "clientId", "Replica");
     }
 }

@@ -52,7 +52,7 @@ public record MetadataFigures(
     public static MetadataFigures of(MetadataLog log, long snapshotsLoaded, long appliedWallMs) {
         return new MetadataFigures(log.leaderId(), log.votedId(), log.endEpoch(),
                 log.isLeader() ? log.describe().observers().size() : -1, log.newestSnapshotFigures(), snapshotsLoaded,
-                appliedWallMs, log.figures());
+                appliedWallMs, log.figures().andThen(log.courier()::tell));
     }
 
     public void tell(Readings to, ClusterImage image, boolean isBroker, boolean isController) {

@@ -15,9 +15,10 @@ import moldau.state.cluster.PartitionImage;
 /// One partition of this broker at one moment.
 ///
 /// @param isGone its directory failed
+/// @param adding the number of replicas that a reassignment is adding
 /// @param replicas null if it is not led here
-public record PartitionFigures(
-        String topic, int partition, boolean isGone, boolean isReassigning, Replicas replicas, LogFigures log) {
+public record PartitionFigures(String topic, int partition, boolean isGone, boolean isReassigning, int adding,
+        Replicas replicas, LogFigures log) {
     private static final String CLUSTER = "kafka.cluster";
     private static final String PARTITION = "Partition";
     private static final String LOG = "kafka.log";
@@ -31,7 +32,7 @@ public record PartitionFigures(
     private static final Metric AT_MIN_ISR = partition(
             "AtMinIsr", "1 if the partition has exactly min.insync.replicas in-sync replicas");
     private static final Metric REPLICAS_COUNT = partition(
-            "ReplicasCount", "Replicas assigned to the partition; reported by the leader");
+            "ReplicasCount", "Replicas of the partition, without those that are being added; reported by the leader");
     private static final Metric ISR_COUNT = partition("InSyncReplicasCount",
             "In-sync replicas of the partition; reported by the leader");
     private static final Metric STABLE_LAG = partition(
@@ -67,18 +68,27 @@ public record PartitionFigures(
     private static final Metric PRODUCERS = replicas("ProducerIdCount",
             "Producer ids for which this broker keeps sequence numbers");
 
+    private static final Metric LATE = replicas("PartitionsWithLateTransactionsCount",
+            "Replicas whose oldest open transaction has written nothing for transaction.max.timeout.ms and five"
+                    + " minutes, and so probably hangs");
+    private static final long LATE_MARGIN_MS = 300_000;
+
+    /// @param transactionIdleMs the age of the latest record of the oldest open transaction; 0 if there is none
     /// @param stableLag committed records behind the last stable offset
     /// @param remoteBytes what is only in remote storage; -1 if that is not known or not needed
     public record LogFigures(
             long start, long end, long highWatermark, long stableLag, int segments, long bytes, int producers,
-            long remoteBytes, LogSettings settings) {
+            long remoteBytes, LogSettings settings, long transactionIdleMs) {
         static LogFigures of(Partition partition) {
             Log log = partition.log();
             // Adding up the remote segments takes time, so it is done only where a metric needs the sum.
             boolean isLimited = partition.isLeader() && log.settings().retentionBytes() > 0;
+            boolean hasOpen = log.knowsProducers() && log.lastStableOffset() < log.highWatermark();
+            long writtenMs = hasOpen ? log.producers().oldestTransactionTimestampMs() : -1;
             return new LogFigures(log.earliestOffset(), log.endOffset(), log.highWatermark(),
                     log.highWatermark() - log.lastStableOffset(), log.segmentCount(), log.sizeBytes(),
-                    log.producerCount(), isLimited ? partition.tier().remoteOnlyBytes() : -1, log.settings());
+                    log.producerCount(), isLimited ? partition.tier().remoteOnlyBytes() : -1, log.settings(),
+                    writtenMs > 0 ? partition.shard().clock().wallMs() - writtenMs : 0);
         }
     }
 
@@ -101,7 +111,7 @@ public record PartitionFigures(
             PartitionImage image = shard.image().partition(each.topicId(), each.name().partition());
             try {
                 all.add(new PartitionFigures(each.name().topic(), each.name().partition(), each.isGone(),
-                        image != null && image.isReassigning(),
+                        image != null && image.isReassigning(), image == null ? 0 : image.adding().size(),
                         each.isLeader() ? each.leading().replicas() : null, LogFigures.of(each)));
             } catch (DiskFault fault) {
                 // The first look after a restart reads the producers' snapshot and the sizes of the segments.
@@ -111,8 +121,13 @@ public record PartitionFigures(
         return all;
     }
 
+    /// The replicas that a reassignment is adding do not count, so that a planned move rings no alert (KIP-352).
+    private int replicationFactor() {
+        return replicas == null ? 0 : replicas.replicas().length - adding;
+    }
+
     private boolean isUnderReplicated() {
-        return replicas != null && replicas.isr().length < replicas.replicas().length;
+        return replicas != null && replicas.isr().length < replicationFactor();
     }
 
     private boolean isUnderMinIsr() {
@@ -123,7 +138,8 @@ public record PartitionFigures(
         return replicas != null && replicas.isr().length == replicas.minIsrEffective();
     }
 
-    public void tell(Readings to) {
+    public void tell(Readings to, int transactionTimeoutMsMax) {
+        to.value(LATE, log.transactionIdleMs > transactionTimeoutMsMax + LATE_MARGIN_MS);
         to.value(PARTITIONS, 1);
         to.value(OFFLINE, isGone);
         to.value(LEADERS, replicas != null);
@@ -136,7 +152,7 @@ public record PartitionFigures(
         to.value(UNDER_REPLICATED, isUnderReplicated(), tags);
         to.value(UNDER_MIN_ISR, isUnderMinIsr(), tags);
         to.value(AT_MIN_ISR, isAtMinIsr(), tags);
-        to.value(REPLICAS_COUNT, replicas == null ? 0 : replicas.replicas().length, tags);
+        to.value(REPLICAS_COUNT, replicationFactor(), tags);
         to.value(ISR_COUNT, replicas == null ? 0 : replicas.isr().length, tags);
         to.value(STABLE_LAG, log.stableLag, tags);
         to.value(START, log.start, tags);
@@ -160,7 +176,7 @@ public record PartitionFigures(
     /// Reports 0 for each total, so that a broker without partitions has these metrics too.
     public static void reportZeros(Readings to) {
         for (Metric each : List.of(PARTITIONS, OFFLINE, LEADERS, ALL_UNDER_REPLICATED, ALL_UNDER_MIN_ISR,
-                ALL_AT_MIN_ISR, REASSIGNING, PRODUCERS)) {
+                ALL_AT_MIN_ISR, REASSIGNING, PRODUCERS, LATE)) {
             to.value(each, 0);
         }
     }

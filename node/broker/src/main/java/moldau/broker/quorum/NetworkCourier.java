@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.Endpoint;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
 import moldau.broker.metadata.Courier;
+import moldau.broker.remote.PeerTraffic;
 import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
 import moldau.replication.raft.Answer;
@@ -31,6 +34,11 @@ import moldau.wire.message.VoteResponse;
 /// Carries the quorum's requests over the network, and knows where its members are: from the voters
 /// of the log, from what answers tell, and to begin with from the settings. On the controller's loop.
 public final class NetworkCourier implements Courier {
+    private static final Metric REQUESTS = channel("request-total", "Requests that this node has sent to the quorum");
+    private static final Metric SENT = channel("outgoing-byte-total", "Bytes of this node's requests to the quorum");
+    private static final Metric RESPONSES = channel("response-total", "Responses that the quorum has sent this node");
+    private static final Metric RECEIVED = channel("incoming-byte-total", "Bytes of the quorum's responses");
+
     private final Peers fetching;
     private final Peers electing;
     private final String clusterId;
@@ -67,6 +75,20 @@ public final class NetworkCourier implements Courier {
         this.known = known;
         this.records = new Portion(appetite.recordBytes());
         this.snapshots = new Portion(appetite.snapshotBytes());
+    }
+
+    private static Metric channel(String name, String help) {
+        return Metric.total("kafka.server", "raft-channel-metrics", name, help);
+    }
+
+    @Override
+    public void tell(Readings to) {
+        for (PeerTraffic each : List.of(fetching.traffic(), electing.traffic())) {
+            to.value(REQUESTS, each.requests().count());
+            to.value(SENT, each.sentBytes().count());
+            to.value(RESPONSES, each.responses().count());
+            to.value(RECEIVED, each.receivedBytes().count());
+        }
     }
 
     /// Where node `id` of the quorum listens, or null.

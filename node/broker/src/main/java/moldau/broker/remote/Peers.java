@@ -20,6 +20,7 @@ public final class Peers {
 
     private final Link.Way way;
     private final Manner manner;
+    private final PeerTraffic traffic = new PeerTraffic();
     private final Map<Endpoint, Link> links = new LinkedHashMap<>();
 
     public Peers(Link.Way way) {
@@ -29,11 +30,11 @@ public final class Peers {
     /// @param trustedAnswerBytes see [Manner#trustedAnswerBytes]
     public Peers(Link.Way way, int trustedAnswerBytes) {
         this.way = way;
-        this.manner = new AmongNodes(new Seldom(way.clock()), trustedAnswerBytes);
+        this.manner = new AmongNodes(new Seldom(way.clock()), trustedAnswerBytes, traffic);
     }
 
     /// Whoever asks decides when to ask again, and within which time there has to be an answer.
-    private record AmongNodes(Seldom troubles, int trustedAnswerBytes) implements Manner {
+    private record AmongNodes(Seldom troubles, int trustedAnswerBytes, PeerTraffic traffic) implements Manner {
         private static final int WAITING_MAX = 10_000;
         private static final int ANSWER_BYTES_MAX = 100 << 20;
         private static final long SETUP_NANOS_MAX = 30_000_000_000L;
@@ -64,10 +65,26 @@ public final class Peers {
         }
 
         @Override
+        public void sent(int bytes) {
+            traffic.requests().one();
+            traffic.sentBytes().add(bytes);
+        }
+
+        @Override
+        public void received(int bytes) {
+            traffic.responses().one();
+            traffic.receivedBytes().add(bytes);
+        }
+
+        @Override
         public void refused(Endpoint node, String why) {
             if (troubles.isDue(node + why)) LOG.error("Cannot communicate with the node at {}: {}", node,
                     Printable.of(why));
         }
+    }
+
+    public PeerTraffic traffic() {
+        return traffic;
     }
 
     public Link at(Endpoint endpoint) {

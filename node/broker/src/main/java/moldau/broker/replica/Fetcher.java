@@ -8,6 +8,7 @@ import moldau.base.Clock;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.base.metrics.RecentSum;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.News;
 import moldau.broker.partition.Partition;
@@ -47,6 +48,7 @@ final class Fetcher {
     private final int leader;
     private final Loop loop;
     private final Clock clock;
+    private final RecentSum responses;
     private final Guard guard;
     private final Task send;
     /// The leader cannot be reached, or refuses all.
@@ -68,6 +70,7 @@ final class Fetcher {
         this.leader = leader;
         this.loop = all.shard().loop();
         this.clock = all.shard().clock();
+        this.responses = new RecentSum(clock.nowNanos());
         this.sweptMs = clock.nowMs();
         this.guard = all.job(leader);
         this.send = guard.task(this::send);
@@ -305,7 +308,8 @@ final class Fetcher {
     /// Adds the lag of each partition for which the leader has responded.
     ///
     /// @return how many partitions keep failing
-    int measure(List<FollowerFigures.Lag> lags) {
+    int measure(List<FollowerFigures.Lag> lags, List<Double> rates) {
+        if (!followed.isEmpty()) rates.add(responses.perSecond(clock.nowNanos()));
         int failed = 0;
         for (Followed each : followed) {
             if (!each.isCurrent()) continue;
@@ -319,6 +323,7 @@ final class Fetcher {
 
     /// The leader answers.
     void answered() {
+        responses.add(1, clock.nowNanos());
         notice.leaderAnswered(clock.nowMs());
         hindrance.isOver("This broker's data", leader);
     }

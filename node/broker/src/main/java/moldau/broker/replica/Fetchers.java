@@ -120,11 +120,12 @@ public final class Fetchers implements Component {
 
     public FollowerFigures figures() {
         var lags = new ArrayList<FollowerFigures.Lag>();
+        var rates = new ArrayList<Double>();
         int failed = 0;
         for (Fetcher[] of : byLeader.values()) {
-            for (Fetcher each : of) if (each != null) failed += each.measure(lags);
+            for (Fetcher each : of) if (each != null) failed += each.measure(lags, rates);
         }
-        return new FollowerFigures(way.clientId(), lags, failed, requests, bytes);
+        return new FollowerFigures(way.clientId(), lags, failed, requests, bytes, rates);
     }
 
     /// Copies nothing any more.

@@ -34,6 +34,7 @@ import moldau.state.share.ShareStateRequest;
 import moldau.state.share.ShareStateResult;
 import moldau.state.share.StateBatch;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -457,6 +458,14 @@ final class HostedShare implements Requester {
         unwritten.clear();
         wakeSessions();
         wake();
+    }
+
+    DescribeClusterResponse.QueuePartition describe() {
+        String name = partition.name().toString();
+        return new DescribeClusterResponse.QueuePartition(partition.name().topic(), key.partition(),
+                machine.finishedCount(), machine.lockedCount(), machine.firstOwner(),
+                machine.isAtLockLimit(terms().rules()),
+                limit == null ? "" : new QueueRoom.Shortage(key.group(), name, limit).advice());
     }
 
     private ShareGroupConfigs.Terms terms() {

@@ -19,6 +19,7 @@ import moldau.state.share.SharePartition;
 import moldau.state.share.SharePartition.Objection;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterResponse;
 
 /// The share partitions that members are working on in one shard. Each is read from its coordinator when it is
 /// first fetched from, and dropped when nobody has asked for it for a while. On the shard's loop.
@@ -92,6 +93,12 @@ public final class SharePartitions implements Component {
             share.failed(bug);
             once.accept(new Objection(Errors.NOT_LEADER_OR_FOLLOWER, null));
         }
+    }
+
+    /// Describes what holds back a group's records in the partitions that are loaded.
+    public List<DescribeClusterResponse.QueuePartition> describe(String group) {
+        return hosted.entrySet().stream().filter(each -> each.getKey().group().equals(group))
+                .map(Map.Entry::getValue).filter(HostedShare::isLoaded).map(HostedShare::describe).toList();
     }
 
     /// Releases the records that a member has acquired.

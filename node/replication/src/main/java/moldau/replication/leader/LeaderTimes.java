@@ -15,7 +15,7 @@ public final class LeaderTimes {
 
     /// How long a write pins its topic. By default, brokers close the connection of a producer that has been idle for
     /// this long. Its next write then cannot wait in the socket of a paused leader.
-    static final long PIN_MS = 600_000;
+    public static final long PIN_MS = 600_000;
     /// A pin does not end while a follower is further behind than this.
     static final long UNPIN_LAG_MS_MAX = PIN_MS / 2;
 

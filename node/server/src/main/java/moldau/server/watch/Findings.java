@@ -1,5 +1,10 @@
 package moldau.server.watch;
 
+import static moldau.status.Amounts.many;
+import static moldau.status.Amounts.number;
+import static moldau.status.Amounts.size;
+import static moldau.status.Amounts.span;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -86,7 +90,7 @@ final class Findings {
             case DISK_FILLS -> unmeasured.contains(each.id());
             case BALANCER_STALLED, BALANCE_ADVISED, STRAY_LOGS, RECORDS_LOST, SEGMENTS_MISSING -> false;
             case BACKUP_FAILS, BACKUP_UNENCRYPTED, CERTIFICATE_ENDS, QUEUE_AT_LIMIT, SETTING_IGNORED -> false;
-            case MIRROR_STOPPED, MIRROR_BEHIND, AUDIT_LOG_FAILS -> false;
+            case MIRROR_STOPPED, MIRROR_BEHIND, AUDIT_LOG_FAILS, CLIENT_TOO_OLD -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR -> false;
         });
     }
@@ -202,26 +206,5 @@ final class Findings {
 
     private static String id(WarningRule rule, String subject, int node) {
         return warning(rule, subject, node, "", "").id();
-    }
-
-    private static String span(long ms) {
-        if (ms < 2 * MINUTE_MS) return ms / 1_000 + " s";
-        if (ms < 2 * HOUR_MS) return ms / MINUTE_MS + " min";
-        return ms < 2 * DAY_MS ? ms / HOUR_MS + " h" : ms / DAY_MS + " days";
-    }
-
-    private static String number(long count) {
-        return String.format(Locale.ROOT, "%,d", count);
-    }
-
-    private static String many(long count, String what) {
-        return number(count) + " " + what + (count == 1 ? "" : "s");
-    }
-
-    private static String size(long bytes) {
-        if (bytes < 1_000) return bytes + " B";
-        int step = Math.min(5, (int) Math.log10(bytes) / 3);
-        double value = bytes / Math.pow(1_000, step);
-        return String.format(Locale.ROOT, value < 10 ? "%.1f %cB" : "%.0f %cB", value, " kMGTP".charAt(step));
     }
 }

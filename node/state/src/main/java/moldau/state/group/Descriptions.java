@@ -32,13 +32,17 @@ final class Descriptions {
         for (Group each : groups.all()) {
             if (!passes(request.statesFilter(), each.stateText())) continue;
             if (!passes(request.typesFilter(), each.type().text)) continue;
-            listed.add(ListGroupsResponse.Group.DEFAULT
-                    .withGroupId(each.id())
-                    .withProtocolType(each.protocolType())
-                    .withGroupState(each.stateText())
-                    .withGroupType(each.type().text));
+            listed.add(listing(each));
         }
         return Decision.answer(ListGroupsResponse.DEFAULT.withGroups(listed));
+    }
+
+    static ListGroupsResponse.Group listing(Group group) {
+        return ListGroupsResponse.Group.DEFAULT
+            .withGroupId(group.id())
+            .withProtocolType(group.protocolType())
+            .withGroupState(group.stateText())
+            .withGroupType(group.type().text);
     }
 
     /// An empty filter lets all through; an unknown name none.

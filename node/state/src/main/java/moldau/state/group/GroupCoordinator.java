@@ -85,6 +85,7 @@ import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
 import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.message.TxnOffsetCommitResponse;
+import moldau.wire.observer.MembershipChange;
 
 /// The coordinator of the groups whose ids fall on one partition of `__consumer_offsets`: classic
 /// groups, consumer groups (KIP-848), share groups (KIP-932) and streams groups (KIP-1071) with their members,
@@ -109,6 +110,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @NotReplayed("Members connect to the new leader.")
     private final MemberConnections connections;
+    @NotReplayed("Only a leader is observed.")
+    private final GroupObservations observations;
     private final Rebalances rebalances;
     private final Joins joins;
     private final Sessions sessions;
@@ -149,11 +152,12 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
             StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, Topics topics, Random random) {
         connections = new MemberConnections(disconnects, groups, alarms);
+        observations = new GroupObservations(groups, offsets, connections);
         this.topics = topics;
         keptOffsets = new KeptOffsets(offsets, topics);
         this.limits = limits;
         this.consumerLimits = consumerLimits;
-        rebalances = new Rebalances(limits);
+        rebalances = new Rebalances(limits, groups.events());
         downgrades = new Downgrades(limits, consumerLimits, groups, topics, rebalances, alarms);
         fences = new ConsumerFences(groups, topics, downgrades);
         consumerHeartbeats = new ConsumerHeartbeats(consumerLimits, groups, new Following(topics),
@@ -185,7 +189,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             Caller caller, JoinGroupRequest request, PendingReply<JoinGroupResponse> owed) {
         heard(caller);
         connections.joined(caller, request.groupId(), request.memberId());
-        return joins.join(caller, request, owed);
+        return joins.join(caller, request, owed).changingAnswer(it -> {
+            groups.events().answered(
+                    request.groupId(), caller, request.memberId(), request.groupInstanceId(), it.errorCode());
+            return it;
+        });
     }
 
     /// May be answered later: when the leader's assignment is here.
@@ -213,9 +221,12 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, ConsumerGroupHeartbeatResponse> consumerGroupHeartbeat(
             Caller caller, ConsumerGroupHeartbeatRequest request) {
         heard(caller);
-        return consumerHeartbeats.heartbeat(caller, request).changingAnswer(it ->
-                !staysIn(it.errorCode(), it.memberEpoch()) ? it : it.withHeartbeatIntervalMs(
-                        connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), false)));
+        return consumerHeartbeats.heartbeat(caller, request).changingAnswer(it -> {
+            groups.events().answered(
+                    request.groupId(), caller, request.memberId(), request.instanceId(), it.errorCode());
+            return !staysIn(it.errorCode(), it.memberEpoch()) ? it : it.withHeartbeatIntervalMs(
+                    connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), false));
+        });
     }
 
     /// The one request of members of share groups (KIP-932).
@@ -223,6 +234,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             Caller caller, ShareGroupHeartbeatRequest request) {
         return shareMembers.heartbeat(caller, request).changingAnswer(errands -> {
             ShareGroupHeartbeatResponse it = errands.answer();
+            groups.events().answered(request.groupId(), caller, request.memberId(), null, it.errorCode());
             if (!staysIn(it.errorCode(), it.memberEpoch())) return errands;
             int ms = connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), false);
             return new ShareErrands<>(it.withHeartbeatIntervalMs(ms), errands.questions());
@@ -256,7 +268,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     }
 
     public Decision<GroupRecord, DeleteGroupsResponse> deleteGroups(DeleteGroupsRequest request) {
-        return deletions.deleteGroups(request);
+        return deletions.deleteGroups(request).changingAnswer(it -> {
+            it.results().stream().filter(each -> each.errorCode() == Errors.NONE)
+                    .forEach(each -> groups.events().ofGroup(each.groupId(), MembershipChange.DELETED, ""));
+            return it;
+        });
     }
 
     public Decision<GroupRecord, DescribeGroupsResponse> describeGroups(
@@ -275,12 +291,18 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         heard(caller);
         return streamsMembers.heartbeat(caller, request).changingAnswer(answer -> {
             StreamsGroupHeartbeatResponse it = answer.response();
+            groups.events().answered(
+                    request.groupId(), caller, request.memberId(), request.instanceId(), it.errorCode());
             if (!staysIn(it.errorCode(), it.memberEpoch())) return answer;
             // Applications give up on missing source topics after two intervals.
             boolean isFixed = it.status().stream().anyMatch(GroupStatus.MISSING_SOURCE_TOPICS::is);
             int ms = connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), isFixed);
             return new StreamsAnswer(it.withHeartbeatIntervalMs(ms), answer.missing());
         });
+    }
+
+    public GroupObservations observations() {
+        return observations;
     }
 
     /// The connections of members, which the broker reports when they close.
@@ -358,6 +380,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public void apply(GroupRecord record, long offset) {
+        if (active) observations.applying(record);
         switch (record) {
             case GroupRecord.Classic classic -> {
                 replay.apply(classic);
@@ -387,6 +410,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public void applyTransactional(GroupRecord record, long offset, Transaction transaction) {
         if (record instanceof GroupRecord.Offset committed) {
+            if (active) observations.applying(record);
             offsets.applyPending(committed, offset, transaction);
             if (active) commitCount++;
             existsByOffsets(committed.key().group());
@@ -395,7 +419,10 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public void applyMarker(Transaction transaction, boolean committed, long offset) {
-        for (String group : offsets.applyMarker(transaction, committed)) existsByOffsets(group);
+        for (String group : offsets.applyMarker(transaction, committed)) {
+            existsByOffsets(group);
+            observations.offsetsChanged(group);
+        }
         if (keptOffsets.waitsForTransaction()) keptDeadlineMs = 0;
     }
 
@@ -459,7 +486,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         switch (due) {
             case ClassicGroup group -> rebalances.tick(group, turn);
             case ConsumerGroup group -> {
-                if (fences.tick(group, turn)) downgraded.add(group.id());
+                if (fences.tick(group, consumerLimits.of(group.id()), turn)) downgraded.add(group.id());
             }
             case ShareGroup group -> shareMembers.tick(group, turn);
             case StreamsGroup group -> streamsMembers.tick(group, turn);

@@ -135,6 +135,26 @@ public final class SharePartition {
         return scheduling.holdsBack() && locksLeft(rules) <= 0 || writesAwaited > 0 || changes.size() >= CHANGES_MAX;
     }
 
+    /// The number of finished offsets, counting all before the start.
+    public long finishedCount() {
+        return start + finished.count();
+    }
+
+    public long lockedCount() {
+        return lockedCount;
+    }
+
+    /// The member that has acquired the lowest locked offset; empty if nothing is locked.
+    public String firstOwner() {
+        for (OffsetRun each : runs.values()) if (each.state == DeliveryState.ACQUIRED) return each.owner;
+        return "";
+    }
+
+    /// Whether `share.partition.max.record.locks` keeps new records from being delivered.
+    public boolean isAtLockLimit(DeliveryRules rules) {
+        return !mayLock(end, rules);
+    }
+
     long locksLeft(DeliveryRules rules) {
         return rules.locksMax() - lockedCount;
     }

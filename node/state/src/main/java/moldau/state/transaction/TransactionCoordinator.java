@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ObjIntConsumer;
 import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.Machine;
@@ -36,6 +37,8 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
 
     @NotReplayed("Only a leader is active.")
     private boolean active;
+    @NotReplayed("Only a leader reports events.")
+    private ObjIntConsumer<String> timedOut = (_, _) -> {};
     @NotReplayed("Each leader reads its own clock.")
     private long wallAheadMs;
     @NotReplayed("Each leader reads its own clock.")
@@ -143,12 +146,18 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
         return records.size() < TransactionLimits.RECORDS_MAX ? intervalMs : TransactionLimits.RETRY_MS;
     }
 
+    /// @param listener gets the id and the timeout of each transaction that is aborted for that
+    public void onTimeout(ObjIntConsumer<String> listener) {
+        timedOut = listener;
+    }
+
     private void abortTimedOut(List<TransactionRecord> records) {
         for (Map.Entry<String, TransactionLogValue> each : ids.all().entrySet()) {
             TransactionLogValue value = each.getValue();
             boolean over = TransactionalIds.state(value) == TransactionState.ONGOING
                     && value.transactionStartTimestampMs() + value.transactionTimeoutMs() < wallMs;
             if (!over) continue;
+            timedOut.accept(each.getKey(), value.transactionTimeoutMs());
             records.add(new TransactionRecord(each.getKey(), EndTxnHandler.fenced(value, wallMs)));
             if (records.size() >= TransactionLimits.RECORDS_MAX) return;
         }

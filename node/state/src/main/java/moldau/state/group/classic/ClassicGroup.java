@@ -2,6 +2,7 @@ package moldau.state.group.classic;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -346,6 +347,17 @@ public final class ClassicGroup implements Group {
     /// Whether it is known which topics the members read.
     public boolean knowsSubscriptions() {
         return subscribedTopics != null;
+    }
+
+    @Override
+    public Set<String> memberIds() {
+        return Collections.unmodifiableSet(members.keySet());
+    }
+
+    @Override
+    public boolean waitsFor(String memberId) {
+        return is(GroupState.PREPARING) ? !members.get(memberId).isJoining()
+                : is(GroupState.COMPLETING) && isLeader(memberId);
     }
 
     @Override

@@ -21,6 +21,7 @@ import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.JoinGroupResponse;
+import moldau.wire.observer.MembershipChange;
 
 /// JoinGroup: a member comes, or comes back.
 public final class Joins {
@@ -190,6 +191,7 @@ public final class Joins {
         var member = new Member(memberId, join.instanceId(), join.origin(), join.protocols());
         if (group.memberCount() == 0) group.protocolType(join.request().protocolType());
         group.add(member);
+        report(MembershipChange.JOINED, member, "", join);
         member.isFresh(join.turn().nowMs + GroupLimits.NEW_MEMBER_JOIN_TIMEOUT_MS);
         if (group.is(GroupState.PREPARING)) group.clock.newcomer();
         return park(group, member, join);
@@ -197,6 +199,11 @@ public final class Joins {
 
     private Decision<GroupRecord, JoinGroupResponse> rejoin(
             ClassicGroup group, Member member, Join join) {
+        if (group.isConsumer() && Subscriptions.differ(member.protocols(), join.protocols())) {
+            report(MembershipChange.RESUBSCRIBED, member, "", join);
+        } else if (!group.is(GroupState.PREPARING)) {
+            report(MembershipChange.REJOINED, member, "", join);
+        }
         // Whoever asked before on this member's behalf has given up on the answer.
         rebalances.refuse(group, member, Errors.REBALANCE_IN_PROGRESS, join.turn());
         group.update(member, join.origin(), join.protocols());
@@ -216,6 +223,7 @@ public final class Joins {
     private Decision<GroupRecord, JoinGroupResponse> takeOver(
             ClassicGroup group, Member old, String memberId, Join join) {
         var successor = new Member(memberId, old.instanceId, join.origin(), join.protocols());
+        report(MembershipChange.REPLACED, successor, "from member " + old.id, join);
         if (group.is(GroupState.STABLE) && keepsProtocol(group, old, join)) {
             return takeOverInPeace(group, old, successor, join);
         }
@@ -250,6 +258,10 @@ public final class Joins {
                     : Answers.joinedAsFollower(group, member.id);
             return Decision.answer(leader == null ? answer : answer.withLeader(leader));
         });
+    }
+
+    private void report(MembershipChange change, Member member, String detail, Join join) {
+        groups.events().ofMember(join.request().groupId(), change, member.who(), detail, join.request().reason());
     }
 
     private String randomId() {

@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.NotReplayed;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
+import moldau.state.group.common.MembershipEvent.Who;
 import moldau.wire.message.JoinGroupResponse;
 import moldau.wire.message.SyncGroupResponse;
 
@@ -60,6 +61,10 @@ public final class Member {
 
     boolean isStatic() {
         return instanceId != null;
+    }
+
+    Who who() {
+        return new Who(id, instanceId, origin.clientId(), origin.host());
     }
 
     public Origin origin() {

@@ -9,11 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.base.NotReplayed;
+import moldau.state.group.common.GroupEvents;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Records;
 import moldau.state.group.common.Turn;
 import moldau.wire.Errors;
+import moldau.wire.observer.MembershipChange;
 
 /// How a classic group gets from one generation to the next.
 ///
@@ -22,10 +24,13 @@ import moldau.wire.Errors;
 /// Whoever shows no sign of life in either is removed.
 public final class Rebalances {
     private final GroupLimits limits;
+    @NotReplayed("Only a leader reports events.")
+    private final GroupEvents events;
     @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
-    public Rebalances(GroupLimits limits) {
+    public Rebalances(GroupLimits limits, GroupEvents events) {
+        this.events = events;
         this.limits = limits;
     }
 
@@ -70,14 +75,18 @@ public final class Rebalances {
     /// expected back until their sessions end (KIP-345).
     private void complete(ClassicGroup group, Turn turn) {
         assert group.is(PREPARING) : group.state();
+        int timeoutMs = group.rebalanceTimeoutMs();
         for (Member each : List.copyOf(group.members())) {
-            if (!each.isJoining() && !each.isStatic()) group.remove(each);
+            if (each.isJoining() || each.isStatic()) continue;
+            events.overdue(group.id(), each.who(), "rejoin", timeoutMs);
+            group.remove(each);
         }
         if (group.memberCount() == 0) {
             // What the log says of the group stays true until this record is in it; if it cannot be
             // appended, the clock brings us here again.
             group.clock.again(turn.nowMs, GroupLimits.RETRY_MS);
             turn.write(Records.classic(group.id(), group.emptied(turn.wallMs)));
+            events.ofGroup(group.id(), MembershipChange.EMPTIED, "");
         } else if (!group.electLeader()) {
             group.clock.again(turn.nowMs, group.rebalanceTimeoutMs());
         } else {
@@ -109,6 +118,7 @@ public final class Rebalances {
     void settled(ClassicGroup group, Turn turn) {
         assert group.is(STABLE) : group.state();
         count++;
+        events.rebalanced(group.id(), "generation", group.generation(), group.memberCount());
         for (Member each : group.members()) {
             if (each.isSyncing()) {
                 turn.give(each.takeSync(), Answers.synced(group, each));
@@ -153,6 +163,7 @@ public final class Rebalances {
         if (forgot && group.is(PREPARING) && group.allJoined()) complete(group, turn);
         boolean changed = false;
         for (Member each : silent(group, turn.nowMs)) {
+            events.sessionEnded(group.id(), each.who(), each.origin().sessionTimeoutMs());
             remove(group, each, turn);
             changed = true;
         }
@@ -175,7 +186,9 @@ public final class Rebalances {
     private void removeUnsynced(ClassicGroup group, Turn turn) {
         for (String memberId : List.copyOf(group.awaitedSyncs())) {
             Member member = group.member(memberId);
-            if (member != null) remove(group, member, turn);
+            if (member == null) continue;
+            events.overdue(group.id(), member.who(), "ask for its assignment", group.rebalanceTimeoutMs());
+            remove(group, member, turn);
         }
         group.awaitedSyncs().clear();
         membersChanged(group, turn);

@@ -19,6 +19,7 @@ import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
+import moldau.wire.observer.MembershipChange;
 
 /// What a member does once it has joined: SyncGroup, Heartbeat, LeaveGroup.
 public final class Sessions {
@@ -178,6 +179,7 @@ public final class Sessions {
             short error = Members.check(group, memberId, leaving.groupInstanceId());
             if (error != Errors.NONE) return error;
         }
+        groups.events().ofMember(group.id(), MembershipChange.LEFT, group.member(memberId).who(), "", leaving.reason());
         rebalances.remove(group, group.member(memberId), turn);
         return Errors.NONE;
     }

@@ -1,6 +1,7 @@
 package moldau.state.group.classic;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.fault.Malformed;
@@ -34,6 +35,20 @@ public final class Subscriptions {
             return null;
         }
         return topics;
+    }
+
+    /// Whether a consumer is known to want other topics than before.
+    static boolean differ(List<Member.Protocol> before, List<Member.Protocol> now) {
+        if (before.isEmpty() || now.isEmpty()) return false;
+        var wanted = new TreeSet<String>();
+        var wants = new TreeSet<String>();
+        try {
+            read(before.getFirst().metadata(), wanted);
+            read(now.getFirst().metadata(), wants);
+        } catch (Malformed unreadable) {
+            return false;
+        }
+        return !wanted.equals(wants);
     }
 
     /// Adds the topics that a member wants.

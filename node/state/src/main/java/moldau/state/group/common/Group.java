@@ -1,6 +1,7 @@
 package moldau.state.group.common;
 
 import java.util.List;
+import java.util.Set;
 
 /// A group of any type, as far as all types are alike.
 ///
@@ -19,6 +20,11 @@ public interface Group {
     String protocolType();
 
     boolean hasMember(String memberId);
+
+    Set<String> memberIds();
+
+    /// Whether a rebalance cannot go on until this member takes its next step.
+    boolean waitsFor(String memberId);
 
     /// Whether the group has that member, and need not keep its place when its process has ended.
     boolean mayEndSessionEarly(String memberId);

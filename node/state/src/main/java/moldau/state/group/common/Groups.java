@@ -3,14 +3,21 @@ package moldau.state.group.common;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import moldau.base.NotReplayed;
 
 /// All groups of one coordinator partition, by id.
 public final class Groups {
     private final Map<String, Group> byId = new HashMap<>();
     private final Alarms alarms;
+    @NotReplayed("Only a leader reports events.")
+    private final GroupEvents events = new GroupEvents();
 
     public Groups(Alarms alarms) {
         this.alarms = alarms;
+    }
+
+    public GroupEvents events() {
+        return events;
     }
 
     /// The group, or null.

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import moldau.state.Machine;
 import moldau.state.group.common.DisconnectPolicy.Removal;
 import moldau.state.group.common.DisconnectPolicy.Terms;
+import moldau.wire.message.DescribeClusterResponse;
 
 /// Ends the session of a member whose process has ended, in groups of all types. None of this is logged.
 ///
@@ -237,6 +238,7 @@ public final class MemberConnections {
     /// Ends the sessions of disconnected members whose deadline has passed. The groups' session timers then remove
     /// them.
     public void tick(long nowMs) {
+        groups.events().tickBegins();
         while (nextDeadlineMs() <= nowMs) {
             Contact due = awaited.first();
             if (!isRemovable(due)) await(due, Machine.NEVER);
@@ -259,10 +261,21 @@ public final class MemberConnections {
         await(contact, Machine.NEVER);
         Group group = groups.get(contact.group.id);
         group.endSession(contact.memberId, nowMs);
+        groups.events().disconnected(group.id(), contact.memberId);
         alarms.watch(group, nowMs);
         removedCount++;
         policy.removed(new Removal(group.id(), contact.memberId, contact.last,
                 nowMs - contact.changedMs, nowMs - contact.last.nowMs()));
+    }
+
+    /// Describes when a member was last heard. The times are -1 if this coordinator does not know them.
+    public DescribeClusterResponse.Member describe(Group group, String memberId, long nowMs) {
+        var member = DescribeClusterResponse.Member.DEFAULT.withMemberId(memberId)
+                .withIsAwaited(group.waitsFor(memberId));
+        Contact contact = byGroup.get(group.id()) instanceof OfGroup it ? it.byMember.get(memberId) : null;
+        return contact == null ? member : member.withSilentMs(nowMs - contact.last.nowMs())
+                .withIntervalMs(contact.intervalMs == HeartbeatGaps.UNKNOWN ? -1 : contact.intervalMs)
+                .withIsConnected(contact.isConnected);
     }
 
     /// How many sessions it has ended.

@@ -28,6 +28,7 @@ import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
+import moldau.wire.observer.MembershipChange;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.ClassicMember;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.Protocol;
 
@@ -113,6 +114,7 @@ public final class ClassicMembers implements ClassicGuests {
         ConsumerMember after = following.follow(draft, new Following.Told(before, told, owned, limit, caller.nowMs(),
                 caller.wallMs(), caller.matchable()));
         if (after == null) return refuse(Errors.UNKNOWN_MEMBER_ID, "", caller);
+        group.report(after, request.reason(), groups.events());
         JoinGroupResponse answer = JoinGroupResponse.DEFAULT
                 .withMemberId(after.id())
                 .withGenerationId(after.epoch())
@@ -285,7 +287,10 @@ public final class ClassicMembers implements ClassicGuests {
             ConsumerMember member = error == Errors.NONE ? group.member(memberId) : null;
             boolean isForeign = caller.version() < LEAVES_TOGETHER_SINCE && member != null && !member.isClassic();
             if (isForeign) error = Errors.UNKNOWN_MEMBER_ID;
-            if (error == Errors.NONE && !gone.contains(member)) gone.add(member);
+            if (error == Errors.NONE && !gone.contains(member)) {
+                gone.add(member);
+                groups.events().ofMember(groupId, MembershipChange.LEFT, member.who(), "", each.reason());
+            }
             answers.add(Answers.left(each, error));
         }
         return fences.remove(group, gone, caller, Answers.left(answers, caller.version()));

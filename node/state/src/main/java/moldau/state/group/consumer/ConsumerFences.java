@@ -16,6 +16,7 @@ import moldau.state.group.common.Turn;
 import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
+import moldau.wire.observer.MembershipChange;
 
 /// How members of consumer groups go: of their own will, or because they kept the others waiting.
 public final class ConsumerFences {
@@ -47,8 +48,10 @@ public final class ConsumerFences {
                 .withMemberId(request.memberId())
                 .withMemberEpoch(request.memberEpoch());
         if (request.memberEpoch() == Heartbeat.LEAVES_FOR_A_WHILE) {
+            groups.events().ofMember(id, MembershipChange.AWAY, member.who(), "");
             return goAway(group, member, answer);
         }
+        groups.events().ofMember(id, MembershipChange.LEFT, member.who(), "");
         return remove(group, List.of(member), caller, answer);
     }
 
@@ -93,12 +96,18 @@ public final class ConsumerFences {
     /// Removes members that were silent for too long, or did not follow in time.
     ///
     /// @return whether the turn's records make it a classic group: `Downgrades.begin` is then due
-    public boolean tick(ConsumerGroup group, Turn turn) {
+    public boolean tick(ConsumerGroup group, ConsumerLimits limits, Turn turn) {
         var over = new ArrayList<ConsumerMember>();
         for (ConsumerMember each : group.members()) {
             Patience with = group.patience(each.id());
             if (!with.isOver(turn.nowMs)) continue;
             over.add(each);
+            if (with.isSessionOver(turn.nowMs)) {
+                groups.events().sessionEnded(group.id(), each.who(), Patience.sessionMs(each, limits));
+            } else {
+                groups.events().overdue(group.id(), each.who(), each.isClassic() ? "rejoin" : "give up its partitions",
+                        each.profile().rebalanceTimeoutMs());
+            }
             with.retry(turn.nowMs + GroupLimits.RETRY_MS);
         }
         if (over.isEmpty()) return false;

@@ -14,9 +14,11 @@ import moldau.state.Machine;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.ConsumerState;
 import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupEvents;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupType;
+import moldau.wire.observer.MembershipChange;
 
 /// A group of the consumer protocol (KIP-848): the coordinator itself assigns its partitions.
 ///
@@ -188,6 +190,21 @@ public final class ConsumerGroup implements Group {
         }
     }
 
+    /// Reports how a member has changed. Call it before the records of that change are applied.
+    ///
+    /// @param clientReason null if the client has given none
+    void report(ConsumerMember now, String clientReason, GroupEvents to) {
+        ConsumerMember before = members.get(now.id());
+        if (before == null) {
+            String old = now.isStatic() ? memberOf(now.profile().instanceId()) : null;
+            if (old == null) to.ofMember(id, MembershipChange.JOINED, now.who(), "", clientReason);
+            else to.ofMember(id, MembershipChange.REPLACED, now.who(), "from member " + old, clientReason);
+        } else if (!before.profile().topics().equals(now.profile().topics())
+                || !before.profile().regex().equals(now.profile().regex())) {
+            to.ofMember(id, MembershipChange.RESUBSCRIBED, now.who(), "", clientReason);
+        }
+    }
+
     /// Leader's alone: what of the cluster it has yet to look at.
     public Freshness freshness() {
         return freshness;
@@ -198,6 +215,16 @@ public final class ConsumerGroup implements Group {
         return members.containsKey(memberId)
                 ? patience.computeIfAbsent(memberId, _ -> new Patience())
                 : null;
+    }
+
+    @Override
+    public Set<String> memberIds() {
+        return Collections.unmodifiableSet(members.keySet());
+    }
+
+    @Override
+    public boolean waitsFor(String memberId) {
+        return members.get(memberId).standing().state() == MemberState.UNREVOKED;
     }
 
     @Override

@@ -144,6 +144,7 @@ public final class ConsumerHeartbeats {
             return refuse(Errors.FENCED_MEMBER_EPOCH, "The member's state is unknown. "
                     + "It must give up all partitions and join again.");
         }
+        draft.group().report(after, null, groups.events());
         return answer(draft, before, after, beat);
     }
 

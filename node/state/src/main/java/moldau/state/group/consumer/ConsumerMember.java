@@ -1,7 +1,7 @@
 package moldau.state.group.consumer;
 
 import java.util.List;
-import moldau.state.group.common.Heartbeat;
+import moldau.state.group.common.MembershipEvent.Who;
 import moldau.wire.Uuid;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.ClassicMember;
 
@@ -75,6 +75,10 @@ public record ConsumerMember(String id, Profile profile, Standing standing) {
 
     public static ConsumerMember fresh(String id) {
         return new ConsumerMember(id, Profile.BLANK, Standing.NEW);
+    }
+
+    Who who() {
+        return new Who(id, profile.instanceId(), profile.clientId(), profile.host());
     }
 
     boolean isStatic() {

@@ -46,6 +46,10 @@ final class Patience {
         return followMs != Machine.NEVER;
     }
 
+    boolean isSessionOver(long nowMs) {
+        return sessionMs <= nowMs;
+    }
+
     boolean isOver(long nowMs) {
         return nextDeadlineMs() <= nowMs;
     }

@@ -15,6 +15,7 @@ import moldau.state.group.consumer.ConsumerGroup;
 import moldau.state.group.offsets.Offsets.Partition;
 import moldau.state.group.share.ShareGroup;
 import moldau.state.group.streams.StreamsGroup;
+import moldau.wire.observer.MembershipChange;
 
 /// Which offsets and groups have outlived their use (KIP-211).
 ///
@@ -52,7 +53,10 @@ public final class Expiry {
         var records = new ArrayList<GroupRecord>();
         for (Group group : groups.all()) {
             if (records.size() >= GroupLimits.RECORDS_MAX) break;
+            long before = count;
             expire(group, wallMs, records);
+            if (count == before) continue;
+            groups.events().ofGroup(group.id(), MembershipChange.OFFSETS_EXPIRED, "partitions: " + (count - before));
         }
         return records;
     }

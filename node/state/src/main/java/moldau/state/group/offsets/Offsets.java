@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.state.Transaction;
 import moldau.state.group.common.GroupRecord;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.record.OffsetCommitKey;
 
 /// Committed offsets of all groups of one coordinator partition, and those still inside transactions.
@@ -50,6 +51,34 @@ public final class Offsets {
     /// All offsets of a group, by topic and partition; not to be changed.
     SortedMap<Partition, CommittedOffset> of(String group) {
         return byGroup.getOrDefault(group, NONE);
+    }
+
+    /// Copies a group's offsets.
+    public List<TopicOffsets> copy(String group) {
+        var copies = new ArrayList<TopicOffsets>(1);
+        var all = new ArrayList<>(of(group).entrySet());
+        for (int from = 0, to = 0; from < all.size(); from = to) {
+            String topic = all.get(from).getKey().topic();
+            while (to < all.size() && all.get(to).getKey().topic().equals(topic)) to++;
+            var rows = all.subList(from, to);
+            copies.add(new TopicOffsets(topic, rows.stream().mapToInt(each -> each.getKey().index()).toArray(),
+                    rows.stream().mapToLong(each -> each.getValue().offset()).toArray(),
+                    rows.stream().mapToLong(each -> each.getValue().commitWallMs()).max().orElseThrow()));
+        }
+        return copies;
+    }
+
+    /// Returns how long ago each of a group's offsets was committed.
+    public List<DescribeClusterResponse.Commit> ages(String group, long wallMs) {
+        return of(group).entrySet().stream().filter(each -> !KeptOffsets.isKept(each.getKey()))
+                .map(each -> new DescribeClusterResponse.Commit(each.getKey().topic(), each.getKey().index(),
+                        Math.max(0, wallMs - each.getValue().commitWallMs()))).toList();
+    }
+
+    /// Returns when the offset with this key was committed, or -1 if there is none.
+    public long commitWallMs(OffsetCommitKey key) {
+        CommittedOffset committed = get(key.group(), new Partition(key.topic(), key.partition()));
+        return committed == null ? -1 : committed.commitWallMs();
     }
 
     public boolean isEmpty(String group) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -190,6 +191,16 @@ public final class ShareGroup implements Group {
     @Override
     public String protocolType() {
         return GroupType.SHARE.protocolType;
+    }
+
+    @Override
+    public Set<String> memberIds() {
+        return Collections.unmodifiableSet(members.keySet());
+    }
+
+    @Override
+    public boolean waitsFor(String memberId) {
+        return false;
     }
 
     @Override

@@ -18,6 +18,7 @@ import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
 import moldau.state.group.common.Heartbeat;
 import moldau.state.group.common.Heartbeat.Refusal;
+import moldau.state.group.common.MembershipEvent.Who;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
@@ -27,6 +28,7 @@ import moldau.wire.Uuid;
 import moldau.wire.message.ShareGroupDescribeResponse;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
 import moldau.wire.message.ShareGroupHeartbeatResponse;
+import moldau.wire.observer.MembershipChange;
 import moldau.wire.record.ShareGroupMemberMetadataValue;
 import moldau.wire.record.ShareGroupTargetAssignmentMetadataValue;
 
@@ -103,6 +105,7 @@ public final class ShareMembers {
     private Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> stay(ShareGroup group, Beat beat) {
         if (!group.members().containsKey(beat.member())) return refuse(beat.sender().unknownMember());
         if (beat.request.memberEpoch() == Heartbeat.LEAVES) {
+            groups.events().ofMember(group.id(), MembershipChange.LEFT, who(group, beat.member()), "");
             return Decision.of(without(group, List.of(beat.member())), ShareErrands.none(
                     ShareGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
                             .withMemberEpoch(Heartbeat.LEAVES)));
@@ -125,6 +128,8 @@ public final class ShareMembers {
         var records = new ArrayList<GroupRecord>();
         if (!now.equals(before)) records.add(ShareGroupRecords.member(group.id(), beat.member(), now));
         if (before == null || !now.subscribedTopicNames().equals(before.subscribedTopicNames())) {
+            MembershipChange change = before == null ? MembershipChange.JOINED : MembershipChange.RESUBSCRIBED;
+            groups.events().ofMember(group.id(), change, Who.of(beat.caller, beat.member(), null), "");
             var names = new TreeSet<>(now.subscribedTopicNames());
             group.members().forEach((id, other) -> {
                 if (!id.equals(beat.member())) names.addAll(other.subscribedTopicNames());
@@ -269,7 +274,14 @@ public final class ShareMembers {
         if (silent.isEmpty()) return;
         // Schedule a retry, in case the removal cannot be written.
         for (String each : silent) group.keep(each, turn.nowMs + GroupLimits.RETRY_MS);
+        int timeoutMs = limits.of(group.id()).sessionTimeoutMs();
+        for (String each : silent) groups.events().sessionEnded(group.id(), who(group, each), timeoutMs);
         without(group, silent).forEach(turn::write);
+    }
+
+    private static Who who(ShareGroup group, String memberId) {
+        ShareGroupMemberMetadataValue member = group.members().get(memberId);
+        return new Who(memberId, null, member.clientId(), member.clientHost());
     }
 
     public Decision<GroupRecord, ShareGroupDescribeResponse.Group> describe(String id) {

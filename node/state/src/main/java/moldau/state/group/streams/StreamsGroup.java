@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.NotReplayed;
@@ -287,6 +288,16 @@ public final class StreamsGroup implements Group {
     @Override
     public String protocolType() {
         return GroupType.STREAMS.protocolType;
+    }
+
+    @Override
+    public Set<String> memberIds() {
+        return Collections.unmodifiableSet(members.keySet());
+    }
+
+    @Override
+    public boolean waitsFor(String memberId) {
+        return standing(memberId).phase() == CurrentTasks.Phase.UNREVOKED;
     }
 
     @Override

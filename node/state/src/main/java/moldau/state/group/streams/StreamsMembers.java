@@ -12,6 +12,7 @@ import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
 import moldau.state.group.common.Heartbeat;
 import moldau.state.group.common.Heartbeat.Refusal;
+import moldau.state.group.common.MembershipEvent.Who;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
@@ -23,6 +24,7 @@ import moldau.state.streams.TopologyLayout;
 import moldau.wire.Errors;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
+import moldau.wire.observer.MembershipChange;
 import moldau.wire.record.StreamsGroupMemberMetadataValue;
 
 /// Manages the membership of streams groups (KIP-1071). Members join and leave by heartbeats, and are removed after a
@@ -105,11 +107,24 @@ public final class StreamsMembers {
         boolean wasEmpty = group.isEmpty();
         return Decision.first(records, () -> {
             var joined = (StreamsGroup) groups.get(group.id());
+            if (!isKnown) reportJoin(joined, beat.member(), predecessor);
             if (isDeserted) joined.stoppedBy = null;
             if (wasEmpty) joined.gathersUntilMs = beat.caller().nowMs() + beat.limits().initialDelayMs();
             joined.changedMs = beat.caller().nowMs();
             return assignments.follow(joined, beat);
         });
+    }
+
+    /// @param predecessor the member that had the same instance id; null if none had
+    private void reportJoin(StreamsGroup group, String memberId, String predecessor) {
+        Who member = who(group, memberId);
+        if (predecessor == null) groups.events().ofMember(group.id(), MembershipChange.JOINED, member, "");
+        else groups.events().ofMember(group.id(), MembershipChange.REPLACED, member, "from member " + predecessor);
+    }
+
+    private static Who who(StreamsGroup group, String memberId) {
+        StreamsGroupMemberMetadataValue member = group.members().get(memberId);
+        return new Who(memberId, member.instanceId(), member.clientId(), member.clientHost());
     }
 
     /// Whether the assignor would see a difference.
@@ -164,7 +179,10 @@ public final class StreamsMembers {
         if (beat.request().shutdownApplication() && group.stoppedBy == null) group.stoppedBy = beat.member();
         var answer = new StreamsAnswer(StreamsGroupHeartbeatResponse.DEFAULT.withMemberId(beat.member())
                 .withMemberEpoch(beat.request().memberEpoch()).withStatus(List.of()), List.of());
-        if (beat.request().memberEpoch() == CurrentTasks.LEAVES) {
+        boolean isForGood = beat.request().memberEpoch() == CurrentTasks.LEAVES;
+        groups.events().ofMember(group.id(), isForGood ? MembershipChange.LEFT : MembershipChange.AWAY,
+                who(group, beat.member()), beat.request().shutdownApplication() ? "it asks all members to stop" : "");
+        if (isForGood) {
             return Decision.of(without(group, List.of(beat.member()), beat.caller().nowMs()), answer);
         }
         CurrentTasks away = group.standing(beat.member()).away();
@@ -203,6 +221,12 @@ public final class StreamsMembers {
         // Schedule a retry, in case the removal cannot be written.
         for (String each : late) {
             StreamsGroup.Presence presence = group.presence(each);
+            if (presence.sessionEndMs <= turn.nowMs) {
+                groups.events().sessionEnded(group.id(), who(group, each), limits.of(group.id()).sessionTimeoutMs());
+            } else {
+                groups.events().overdue(group.id(), who(group, each), "give up its tasks",
+                        group.members().get(each).rebalanceTimeoutMs());
+            }
             presence.sessionEndMs = Math.max(presence.sessionEndMs, turn.nowMs + GroupLimits.RETRY_MS);
             presence.revokeEndMs = Math.max(presence.revokeEndMs, turn.nowMs + GroupLimits.RETRY_MS);
         }
