@@ -73,7 +73,7 @@ final class CallerAddresses implements Callers {
 
     @Override
     public String consolePass() {
-        ClusterImage image = hasAuthorizer || node.audit().isOn() ? node.vitals().image() : null;
+        ClusterImage image = node.vitals().image();
         BrokerImage self = image == null ? null : image.broker(node.settings().nodeId());
         return self == null ? null : NodePass.forConsole(self);
     }

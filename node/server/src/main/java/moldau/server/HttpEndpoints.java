@@ -26,7 +26,6 @@ import moldau.http.Routes;
 import moldau.http.ServiceContext;
 import moldau.http.SingleSignOn;
 import moldau.proxy.RestProxy;
-import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -146,16 +145,14 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Starts the configured HTTP listeners. The node may still be starting.
-    static HttpEndpoints start(Node node, NodeConnection own, NodeWatch watch, NodeRegistry registry,
+    static HttpEndpoints start(Node node, NodeWatch watch, NodeRegistry registry,
             ServiceContext services, Callers callers) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
         boolean isBroker = node.settings().isBroker();
-        var monitoring = new MonitoringRoutes(node, watch,
-                isBroker ? new GroupLagMetrics(own, node.settings().nodeId(), node.containment()) : null,
-                services.memory());
-        parts.addFirst(new JmxMetrics(monitoring::readings, node.containment()));
+        var monitoring = new MonitoringRoutes(node, watch, services.memory());
+        parts.addFirst(new JmxMetrics(monitoring::ofMBeans, node.containment()));
         String pages = null;
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (!wanted.isEmpty()) {

@@ -30,6 +30,9 @@ final class JmxMetrics implements AutoCloseable {
     private static final long EVERY_MS = 5_000;
     /// How long a sample is reused, so that a client that reads many MBeans in a row sees consistent values.
     private static final long FRESH_NANOS = 1_000_000_000L;
+    /// A sample also lasts this many times as long as it took, so that a node with many MBeans is not always sampling.
+    private static final int REST_FACTOR = 10;
+    private static final long REST_NANOS_MAX = 30_000_000_000L;
     /// Text that an [ObjectName] takes without quotes.
     private static final Pattern PLAIN = Pattern.compile("[\\w\\-%. \t]+");
     private static final Semaphore NAMES = new Semaphore(1);
@@ -43,11 +46,17 @@ final class JmxMetrics implements AutoCloseable {
     private boolean hasTried;
     private long startNanos;
     private long seenNanos;
+    private Map<Series, ObjectName> names = Map.of();
+    private volatile long restNanos;
+    private volatile long staleAtNanos = System.nanoTime();
+
+    private record Series(Metric metric, List<String> tags) {}
 
     /// Offers the beans soon after there is a server for them, until this is closed.
     JmxMetrics(Supplier<Readings> source, Containment containment) {
         this.source = source;
-        this.updates = new Periodic(new JobGuard("mbeans", containment), () -> hasTried ? EVERY_MS : 0, this::update);
+        this.updates = new Periodic(new JobGuard("mbeans", containment),
+                () -> hasTried ? Math.max(EVERY_MS, restNanos / 1_000_000) : 0, this::update);
         updates.start();
     }
 
@@ -81,16 +90,32 @@ final class JmxMetrics implements AutoCloseable {
     }
 
     /// Reads all metrics anew, unless that was just done.
-    synchronized void refresh() {
-        if (server != null && System.nanoTime() - seenNanos > FRESH_NANOS) refreshBeans();
+    void refresh() {
+        if (System.nanoTime() - staleAtNanos < 0) return;
+        synchronized (this) {
+            if (server != null && System.nanoTime() - staleAtNanos >= 0) refreshBeans();
+        }
     }
 
     private synchronized void refreshBeans() {
+        long beganNanos = System.nanoTime();
+        boolean isFirst = beans.isEmpty();
+        sample();
+        long endedNanos = System.nanoTime();
+        // The first sample also registers every MBean, so it says nothing about the next.
+        restNanos = isFirst ? 0 : Math.min(REST_NANOS_MAX, REST_FACTOR * (endedNanos - beganNanos));
+        staleAtNanos = endedNanos + Math.max(FRESH_NANOS, restNanos);
+    }
+
+    private void sample() {
         Readings readings = source.get();
         seenNanos = System.nanoTime();
         var now = new HashMap<ObjectName, List<MetricBean.Part>>();
+        Map<Series, ObjectName> parsed = names;
+        names = HashMap.newHashMap(parsed.size());
         readings.all().forEach((metric, byTags) -> byTags.forEach((tags, reading) -> {
-            ObjectName name = name(metric, tags);
+            ObjectName name = names.computeIfAbsent(new Series(metric, tags),
+                    series -> parsed.get(series) instanceof ObjectName known ? known : name(metric, tags));
             if (name == null) return;
             now.computeIfAbsent(name, _ -> new ArrayList<>(1)).add(part(metric, tags, reading));
         }));

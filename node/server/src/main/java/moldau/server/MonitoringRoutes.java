@@ -1,7 +1,7 @@
 package moldau.server;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.OutputStream;
 import java.util.List;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Readings;
@@ -31,22 +31,21 @@ final class MonitoringRoutes {
     private final StopRoute stop;
     private final int nodeId;
     private final String clusterId;
+    private final IdentityMetrics identity;
     private final NodeWatch watch;
-    private final GroupLagMetrics groups;
     private final ServiceMemory services;
     private final ProcessMetrics process = new ProcessMetrics();
     private final Recent recent = new Recent();
 
-    /// @param groups null without the role broker
-    MonitoringRoutes(Node node, NodeWatch watch, GroupLagMetrics groups, ServiceMemory services) {
+    MonitoringRoutes(Node node, NodeWatch watch, ServiceMemory services) {
         this.services = services;
         this.vitals = node.vitals();
         this.probes = node.probes();
         this.stop = new StopRoute(node);
         this.nodeId = node.settings().nodeId();
         this.clusterId = node.clusterId();
+        this.identity = new IdentityMetrics(nodeId, clusterId, System.currentTimeMillis());
         this.watch = watch;
-        this.groups = groups;
     }
 
     /// Adds the monitoring routes to the console's listener, where web pages of other sites cannot call them.
@@ -86,24 +85,42 @@ final class MonitoringRoutes {
         return hindrances.isEmpty() ? probes.backlog() : hindrances;
     }
 
+    Readings ofMBeans() {
+        Readings readings = readings();
+        identity.tellWithId(readings);
+        return readings;
+    }
+
     /// Reads the metrics of the node and of its process.
-    Readings readings() {
+    private Readings readings() {
         Readings readings = vitals.readings();
         process.tell(readings);
+        identity.tell(readings);
         MemoryFigures.reportServices(readings, services.usedBytes());
         return readings;
     }
 
     private void metrics(Call call) throws IOException {
+        Readings readings = scraped();
+        OutputStream body = call.stream(Exposition.CONTENT_TYPE);
+        var page = new Exposition(body, recent, System.nanoTime());
+        try {
+            page.write(readings);
+            if (watch.lag() != null) watch.lag().write(page);
+            page.flush();
+        } catch (RuntimeException e) {
+            call.abort(e);
+            throw e;
+        }
+        body.close();
+    }
+
+    private Readings scraped() {
         Readings readings = readings();
         process.reportJvm(readings);
         watch.tell(readings);
-        if (groups != null) {
-            ExporterMetrics.tell(vitals.summary(), nodeId, readings);
-            groups.tell(readings);
-        }
-        String text = Exposition.text(readings, recent, System.nanoTime());
-        call.send(200, Exposition.CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
+        if (watch.lag() != null) ExporterMetrics.tell(vitals.summary(), nodeId, readings);
+        return readings;
     }
 
     private interface Question {

@@ -207,12 +207,12 @@ final class NodeClients {
     /// @return null before the node is ready and registered
     private static Map<String, String> withPass(
             Map<String, String> connection, Node node, Function<BrokerImage, String> pass) {
-        // Brokers use a [NodePass] only for authorization and for the audit log.
+        // Without an authorizer and an audit log, a pass only marks the client in the list of clients.
         boolean hasAuthorizer = !node.settings().settings().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
-        if (connection == null || !hasAuthorizer && !node.audit().isOn()) return connection;
+        if (connection == null) return null;
         ClusterImage image = node.vitals().image();
         BrokerImage self = image == null ? null : image.broker(node.settings().nodeId());
-        if (self == null) return null;
+        if (self == null) return hasAuthorizer || node.audit().isOn() ? null : connection;
         connection.put(Links.NODE_PASS, pass.apply(self));
         return connection;
     }

@@ -156,7 +156,7 @@ public final class Server implements AutoCloseable {
         watch = new NodeWatch(node, connection);
         if (hasBackups(node.settings())) watch.backups(backups = new BackupSchedule(world, node, connection).start());
         watch.start();
-        endpoints = HttpEndpoints.start(node, connection, watch, registry, services,
+        endpoints = HttpEndpoints.start(node, watch, registry, services,
                 new CallerAddresses(node, folder.plugins().authorizer() != null));
     }
 

@@ -4,6 +4,9 @@ import moldau.base.MoldauVersion;
 
 /// What this build calls itself.
 public final class Version {
+    /// The release of Apache Kafka whose behaviour we have.
+    static final String KAFKA = "4.4.0";
+
     private Version() {}
 
     /// The name of the product and its version.
@@ -13,6 +16,6 @@ public final class Version {
 
     /// What Kafka's scripts answer to `--version`: the release whose behaviour we have, and ourselves.
     public static String asKafka() {
-        return "4.4.0 (" + text() + ")";
+        return KAFKA + " (" + text() + ")";
     }
 }

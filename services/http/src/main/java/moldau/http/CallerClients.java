@@ -174,8 +174,8 @@ public final class CallerClients implements AutoCloseable {
     }
 
     /// A consumer that only tells when records were written, which the caller closes.
-    public Consumer recordTimes() {
-        return RecordTimes.open(ofPage(consumerSettings(Map.of("max.partition.fetch.bytes", "16384"))));
+    public Consumer recordTimes(Map<String, String> changes) {
+        return RecordTimes.open(ofPage(consumerSettings(changes)));
     }
 
     private Map<String, String> ofPage(Map<String, String> settings) {

@@ -3,6 +3,8 @@ package moldau.status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Consumer;
@@ -29,8 +31,8 @@ public final class ClusterOverview {
     private TopicView topics;
     private GroupView groups;
 
-    /// @param consumers creates a new consumer on each call
-    public ClusterOverview(Supplier<Admin> admin, Supplier<Consumer> consumers) {
+    /// @param consumers creates a new consumer with the given overrides of its settings
+    public ClusterOverview(Supplier<Admin> admin, Function<Map<String, String>, Consumer> consumers) {
         this.admin = admin;
         this.writtenAt = new WrittenAt(consumers);
     }

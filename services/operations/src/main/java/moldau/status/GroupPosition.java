@@ -13,14 +13,15 @@ import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// A group's offsets and assignment, as its coordinator reports them.
 ///
 /// @param offsets the committed offsets, or the start offsets of a share group
 /// @param assigned the partitions that the members read, or that a share group has ever been assigned
-/// @param members the number of members; -1 if unknown
+/// @param readers the members whose assignments are partitions; empty for a share group
 public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> offsets,
-        Set<TopicPartition> assigned, int members) {
+        Set<TopicPartition> assigned, List<GroupDescription.Member> readers) {
     private static final String SHARE = "share";
 
     /// Returns all groups that one broker coordinates. Blocks.
@@ -32,12 +33,12 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
             GroupDescription described = active.get(each.group().groupId());
             return described != null ? of(each.group(), each.committed(), described)
                     : new GroupPosition(each.group(), each.committed(), assignedToQueue(admin, each.group()),
-                            isEmpty(each.group()) ? 0 : -1);
+                            List.of());
         }).toList();
     }
 
     private static Set<TopicPartition> assignedToQueue(Admin admin, ListGroupsResponse.Group group) {
-        if (!group.groupType().equalsIgnoreCase(SHARE)) return Set.of();
+        if (!isQueue(group)) return Set.of();
         try {
             return ofQueue(admin, group.groupId()).assigned;
         } catch (Refused _) {
@@ -58,17 +59,20 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
             if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
         });
         return new GroupPosition(
-                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, all.keySet(), -1);
+                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, all.keySet(),
+                List.of());
     }
 
     private static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
             GroupDescription described) {
         var assigned = new HashSet<TopicPartition>();
-        // The assignments of other protocols, such as Connect's, are not partitions.
-        if (List.of("consumer", "streams").contains(described.protocolType())) {
-            for (GroupDescription.Member each : described.members()) assigned.addAll(each.assigned());
-        }
-        return new GroupPosition(group, committed, assigned, described.members().size());
+        for (GroupDescription.Member each : readers(described)) assigned.addAll(each.assigned());
+        return new GroupPosition(group, committed, assigned, readers(described));
+    }
+
+    /// The assignments of other protocols, such as Connect's, are not partitions.
+    public static List<GroupDescription.Member> readers(GroupDescription group) {
+        return List.of("consumer", "streams").contains(group.protocolType()) ? group.members() : List.of();
     }
 
     static boolean isEmpty(ListGroupsResponse.Group group) {
@@ -79,12 +83,16 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         return group.groupId();
     }
 
-    boolean isQueue() {
+    public boolean isQueue() {
+        return isQueue(group);
+    }
+
+    public static boolean isQueue(ListGroupsResponse.Group group) {
         return group.groupType().equalsIgnoreCase(SHARE);
     }
 
     /// Returns the group's offset in a partition, or -1 if it has none.
-    long offset(TopicPartition partition) {
+    public long offset(TopicPartition partition) {
         return offsets.containsKey(partition) ? offsets.get(partition).offset() : PartitionLag.UNKNOWN;
     }
 
@@ -92,5 +100,16 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         var all = new TreeSet<>(assigned);
         all.addAll(offsets.keySet());
         return all;
+    }
+
+    /// Presents a share group as a consumer group. Several of its members can have the same partition.
+    public static GroupDescription asConsumers(ShareGroupDescribeResponse.Group group) {
+        List<GroupDescription.Member> members = group.members().stream()
+                .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),
+                        GroupDescription.Speaks.UNTOLD, each.memberEpoch(), each.subscribedTopicNames(), "",
+                        List.copyOf(ShareGroups.assigned(each)), List.of()))
+                .toList();
+        return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
+                group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);
     }
 }

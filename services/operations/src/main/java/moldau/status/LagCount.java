@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import moldau.client.Admin;
+import moldau.client.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
@@ -24,8 +25,8 @@ import moldau.wire.message.MetadataResponse;
 
 /// Computes a group's lag, so that commands, console, metrics and warnings share one definition.
 ///
-/// - A consumer group's lag counts from its committed offset, or from the log start offset if that is higher or nothing
-///   is committed.
+/// - A consumer group's lag counts from its committed offset, or from the log start offset if that is higher. Without a
+///   commit, it counts from where the partition's member began to fetch, and is unknown if no broker can say that.
 /// - A share group's lag is its unfinished records, except those whose delivery is delayed until later. In a partition
 ///   that no member has fetched from yet, it counts from the offset that `share.auto.offset.reset` would select.
 ///
@@ -52,9 +53,10 @@ public final class LagCount {
         var behind = new HashSet<TopicPartition>();
         for (GroupPosition group : groups) behind.addAll(behind(group, ends));
         Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, behind, Admin.EARLIEST);
+        MemberFetches fetches = fetches(admin, groups, starts, ends);
         var lags = new LinkedHashMap<String, List<PartitionLag>>();
         for (GroupPosition group : groups) {
-            List<PartitionLag> ofLog = byOffsets(group, starts, ends);
+            List<PartitionLag> ofLog = byOffsets(group, fetches, starts, ends);
             lags.put(group.name(), group.isQueue() ? ofQueue(admin, group.name(), ofLog) : ofLog);
         }
         return lags;
@@ -64,15 +66,35 @@ public final class LagCount {
         return group.partitions().stream().filter(at -> group.offset(at) < ends.getOrDefault(at, UNKNOWN)).toList();
     }
 
-    static List<PartitionLag> byOffsets(
-            GroupPosition group, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        return group.partitions().stream().map(each -> {
-            long offset = group.offset(each);
-            long next = Math.max(offset, starts.getOrDefault(each, UNKNOWN));
-            long end = ends.getOrDefault(each, UNKNOWN);
-            PartitionLag lag = new PartitionLag(each, offset, next, end, UNKNOWN, 0, UNKNOWN, UNKNOWN);
-            return next < 0 || end < 0 ? lag : counted(lag, Math.max(0, end - next), 0, UNKNOWN);
-        }).toList();
+    /// Asks the leaders of the partitions that have records and a member, but no commit.
+    private static MemberFetches fetches(Admin admin, Collection<GroupPosition> groups,
+            Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        var members = new HashMap<String, List<GroupDescription.Member>>();
+        var wanted = new HashSet<TopicPartition>();
+        for (GroupPosition group : groups) {
+            var its = group.assigned().stream().filter(each -> group.offset(each) < 0
+                    && starts.getOrDefault(each, 0L) < ends.getOrDefault(each, UNKNOWN)).toList();
+            if (its.isEmpty() || group.readers().isEmpty()) continue;
+            members.put(group.name(), group.readers());
+            wanted.addAll(its);
+        }
+        if (wanted.isEmpty()) return MemberFetches.NONE;
+        List<String> topics = wanted.stream().map(TopicPartition::topic).distinct().toList();
+        List<Integer> leaders = admin.links().metadata(topics, false).topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .filter(each -> wanted.contains(new TopicPartition(topic.name(), each.partitionIndex()))))
+                .map(MetadataResponse.Partition::leaderId).filter(each -> each >= 0).distinct().toList();
+        return MemberFetches.ask(admin, leaders, members, topics, false);
+    }
+
+    /// Counts from offsets alone. A share group without a start offset counts from the start of the log here.
+    public static List<PartitionLag> byOffsets(GroupPosition group, MemberFetches fetches,
+            Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> firsts = group.isQueue() ? starts
+                : fetches.firstOffsets(group.name(), group.readers(), each -> group.offset(each) < 0);
+        return group.partitions().stream().map(each -> PartitionLag.of(each, group.offset(each),
+                firsts.getOrDefault(each, UNKNOWN), starts.getOrDefault(each, UNKNOWN),
+                ends.getOrDefault(each, UNKNOWN))).toList();
     }
 
     private static PartitionLag counted(PartitionLag lag, long records, long notDue, long behindMs) {
@@ -80,7 +102,8 @@ public final class LagCount {
                 records == 0 ? 0 : behindMs, UNKNOWN);
     }
 
-    private static List<PartitionLag> ofQueue(Admin admin, String group, List<PartitionLag> ofLog) {
+    /// Turns the result of [#byOffsets] into the lag of a share group.
+    public static List<PartitionLag> ofQueue(Admin admin, String group, List<PartitionLag> ofLog) {
         var behind = ofLog.stream().filter(each -> each.records() > 0).map(PartitionLag::partition).toList();
         if (behind.isEmpty()) return ofLog;
         try {

@@ -14,12 +14,21 @@ public record LagTotal(long knownRecords, boolean hasUnknownLag, long notDue, lo
     private static final long LATE_MS = 60_000;
 
     public static LagTotal of(Collection<PartitionLag> lags) {
-        return new LagTotal(lags.stream().mapToLong(each -> Math.max(0, each.records())).sum(),
-                lags.stream().anyMatch(each -> each.records() < 0),
-                lags.stream().mapToLong(PartitionLag::notDue).sum(),
-                lags.stream().mapToLong(PartitionLag::behindMs).reduce(0, Math::max),
-                lags.stream().anyMatch(each -> each.behindMs() < 0),
-                lags.stream().mapToLong(PartitionLag::leftMs).filter(each -> each >= 0).min().orElse(Retention.NEVER));
+        long records = 0;
+        long notDue = 0;
+        long behindMs = 0;
+        long leftMs = Retention.NEVER;
+        boolean hasUnknownLag = false;
+        boolean hasUnknownAge = false;
+        for (PartitionLag each : lags) {
+            records += Math.max(0, each.records());
+            notDue += each.notDue();
+            behindMs = Math.max(behindMs, each.behindMs());
+            if (each.leftMs() >= 0 && (leftMs < 0 || each.leftMs() < leftMs)) leftMs = each.leftMs();
+            hasUnknownLag |= each.records() < 0;
+            hasUnknownAge |= each.behindMs() < 0;
+        }
+        return new LagTotal(records, hasUnknownLag, notDue, behindMs, hasUnknownAge, leftMs);
     }
 
     /// Returns -1 unless the lag of every partition is known.

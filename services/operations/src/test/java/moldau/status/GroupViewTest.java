@@ -30,7 +30,8 @@ class GroupViewTest {
         var committed = new TreeMap<TopicPartition, Groups.Committed>();
         for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Groups.Committed(0, -1, ""));
         var group = ListGroupsResponse.Group.DEFAULT.withGroupId("g").withProtocolType(protocolType);
-        List<PartitionLag> lags = LagCount.byOffsets(new GroupPosition(group, committed, Set.of(), 0), Map.of(), ends);
+        List<PartitionLag> lags = LagCount.byOffsets(
+                new GroupPosition(group, committed, Set.of(), List.of()), MemberFetches.NONE, Map.of(), ends);
         GroupView.Row row = GroupView.row(group, lags, new WrittenAt(null), new long[TimeAxis.COUNT]);
         return List.of(row.records(), row.behindMs());
     }

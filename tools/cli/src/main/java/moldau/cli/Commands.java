@@ -47,6 +47,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Output;
 import moldau.cli.terminal.Terminal;
+import moldau.cli.topic.ClientsCommand;
 import moldau.cli.topic.Consume;
 import moldau.cli.topic.Produce;
 import moldau.cli.topic.ReplayCommand;
@@ -72,7 +73,7 @@ final class Commands {
             "connect",
             "schema ls get add check delete config",
             "groups",
-            "group describe members reset delete",
+            "group describe members explain reset delete",
             "stream ls describe topology reset",
             "txn ls describe abort",
             "acl ls grant revoke explain",
@@ -87,6 +88,7 @@ final class Commands {
             "rekey",
             "console",
             "top",
+            "clients",
             "history",
             "audit",
             "doctor",
@@ -155,6 +157,7 @@ final class Commands {
             case "rekey" -> RekeyCommand.run(terminal, rest);
             case "console" -> ConsoleCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
+            case "clients" -> ClientsCommand.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
             case "audit" -> AuditCommand.run(terminal, rest);
             case "doctor" -> DoctorCommand.run(terminal, rest);

@@ -52,7 +52,8 @@ final class Completion {
 
     private static final Set<String> TOPIC_FOLLOWS = Set.of("produce", "consume", "topic describe", "topic alter",
             "topic trim", "topic delete", "-t", "--topic");
-    private static final Set<String> GROUP_FOLLOWS = Set.of("group describe", "group members", "group reset",
+    private static final Set<String> GROUP_FOLLOWS = Set.of("group describe", "group members", "group explain",
+            "group reset",
             "group delete", "-g", "--group");
     private static final Set<String> ADDRESS = Set.of("-b", "--brokers", "--bootstrap-server");
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--[a-z][a-z-]+");

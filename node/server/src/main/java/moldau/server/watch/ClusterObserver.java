@@ -5,6 +5,7 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,7 +19,6 @@ import moldau.base.os.JobGuard;
 import moldau.broker.Vitals;
 import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
@@ -28,6 +28,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.status.EachBroker;
 import moldau.status.GroupSurvey;
 import moldau.status.GroupSurvey.AllGroupStats;
 import moldau.wire.message.DescribeLogDirsRequest;
@@ -40,7 +41,8 @@ import org.slf4j.LoggerFactory;
 final class ClusterObserver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterObserver.class);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
-    private static final long QUERY_TIMEOUT_MS = 5_000;
+    /// A silent broker is waited for twice: for its groups and for its disks.
+    private static final long QUERY_TIMEOUT_MS = 7_000;
 
     private record Answers(AllGroupStats groups, List<DiskRoom> disks) {
         static final Answers NONE = new Answers(AllGroupStats.UNKNOWN, List.of());
@@ -128,19 +130,15 @@ final class ClusterObserver implements AutoCloseable {
 
     private List<DiskRoom> disksOf(Admin admin, List<Integer> brokers) {
         var disks = new ArrayList<DiskRoom>();
-        for (int broker : brokers) {
-            if (broker == settings.nodeId()) continue;
-            try {
-                var answer = (DescribeLogDirsResponse) admin.links().await(admin.links()
-                        .ask(admin.links().broker(broker), DescribeLogDirsRequest.DEFAULT.withTopics(List.of())));
-                for (DescribeLogDirsResponse.LogDir each : answer.results()) {
-                    if (each.totalBytes() <= 0) continue;
-                    disks.add(new DiskRoom(broker, each.logDir(), each.usableBytes(), each.totalBytes()));
-                }
-            } catch (Refused | Unreachable e) {
-                LOG.debug("The disks of broker {} are not known", broker, e);
+        var requests = new HashMap<Integer, DescribeLogDirsRequest>();
+        for (int each : brokers) requests.put(each, DescribeLogDirsRequest.DEFAULT.withTopics(List.of()));
+        requests.remove(settings.nodeId());
+        EachBroker.ask(admin, requests, DescribeLogDirsResponse.class).forEach((broker, answer) -> {
+            for (DescribeLogDirsResponse.LogDir each : answer.results()) {
+                if (each.totalBytes() <= 0) continue;
+                disks.add(new DiskRoom(broker, each.logDir(), each.usableBytes(), each.totalBytes()));
             }
-        }
+        });
         return disks;
     }
 

@@ -23,6 +23,7 @@ import moldau.console.api.NodeMemory;
 import moldau.history.NodeHistory;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.client.NodeConnection;
+import moldau.server.lag.LagMonitor;
 import moldau.status.QuorumState;
 import moldau.status.Warning;
 import org.slf4j.Logger;
@@ -62,6 +63,7 @@ public final class NodeWatch implements AutoCloseable {
     private final Sampler sampler;
     private final Findings findings;
     private final NodeBalancer balancer;
+    private final LagMonitor lag;
     private final List<NoticeSender> posts = new ArrayList<>();
     /// Null unless the webhook is Alertmanager's API.
     private final NoticeSender alertmanager;
@@ -91,6 +93,7 @@ public final class NodeWatch implements AutoCloseable {
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
         this.balancer = new NodeBalancer(node, cluster);
+        this.lag = node.settings().isBroker() ? new LagMonitor(node, cluster) : null;
         this.checks = new Periodic(new JobGuard("watch", node.containment()), NodeWatch::untilNextCheckMs, () -> {
             if (node.ready().isDone()) look(System.currentTimeMillis());
         });
@@ -128,7 +131,10 @@ public final class NodeWatch implements AutoCloseable {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
                 || !all.get(BrokerSettings.MOLDAU_METRICS_LISTENERS).isEmpty();
-        if (isAsked || !posts.isEmpty() || alertmanager != null) checks.start();
+        if (isAsked || !posts.isEmpty() || alertmanager != null) {
+            if (lag != null) lag.start();
+            checks.start();
+        }
         balancer.start();
         return this;
     }
@@ -213,6 +219,11 @@ public final class NodeWatch implements AutoCloseable {
                 balancer::view, failovers::all);
     }
 
+    /// Returns null without the role broker.
+    public LagMonitor lag() {
+        return lag;
+    }
+
     /// Reports the metrics as of the latest check.
     public void tell(Readings to) {
         balancer.tell(to);
@@ -234,6 +245,7 @@ public final class NodeWatch implements AutoCloseable {
     public void close() {
         observer.close();
         checks.close();
+        if (lag != null) lag.close();
         balancer.close();
         posts.forEach(NoticeSender::close);
         if (alertmanager != null) alertmanager.close();

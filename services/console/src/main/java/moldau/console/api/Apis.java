@@ -59,6 +59,8 @@ public final class Apis {
         new SchemaVersionApi(cluster, memory).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         new GroupResetApi(cluster, views).answerOn(routes);
+        new ExplanationApi(cluster).answerOn(routes);
+        new ClientApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);
         return routes.auditedByBrokers(AUDITED_BY_BROKERS);
     }

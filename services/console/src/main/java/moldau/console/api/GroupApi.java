@@ -15,7 +15,6 @@ import moldau.base.audit.Resource;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
@@ -31,7 +30,6 @@ import moldau.status.PartitionLag;
 import moldau.status.Retention;
 import moldau.status.TopicView;
 import moldau.status.WrittenAt;
-import moldau.wire.message.ShareGroupDescribeResponse;
 import tools.jackson.core.JsonGenerator;
 
 /// The console's routes that list groups with their lag, describe a group's members and partitions, and delete a group.
@@ -94,7 +92,8 @@ final class GroupApi {
         Admin admin = cluster.admin();
         var share = admin.groups().shares().find(name);
         if (share != null) {
-            return new Described(asConsumers(share), GroupPosition.ofQueue(admin, name), QueueFacts.of(admin, name));
+            return new Described(GroupPosition.asConsumers(share), GroupPosition.ofQueue(admin, name),
+                    QueueFacts.of(admin, name));
         }
         GroupDescription group = admin.groups().describe(name);
         return new Described(group, GroupPosition.of(group, admin.groups().committed(name)), null);
@@ -168,18 +167,6 @@ final class GroupApi {
     private Map<TopicPartition, Long> ends(Set<TopicPartition> partitions, TopicView known) {
         return Objects.requireNonNullElse(views.unlessOutage(() -> LeaderOffsets.of(cluster.admin(),
                 views.reachable().stream().filter(partitions::contains).toList(), Admin.LATEST)), known.ends());
-    }
-
-    /// Presents a share group as a consumer group, so that one page serves both. The page shows only one of the members
-    /// that a partition is assigned to.
-    private static GroupDescription asConsumers(ShareGroupDescribeResponse.Group group) {
-        List<GroupDescription.Member> members = group.members().stream()
-                .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),
-                        GroupDescription.Speaks.UNTOLD, each.memberEpoch(), each.subscribedTopicNames(), "",
-                        List.copyOf(ShareGroups.assigned(each)), List.of()))
-                .toList();
-        return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
-                group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);
     }
 
     private void delete(Call call) throws IOException {

@@ -11,6 +11,7 @@ import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { refocus } from './rows.js';
 import { reset } from './group-reset.js';
+import { explanation } from './group-explanation.js';
 import { replay } from './replay.js';
 import { confirm, counted } from './change.js';
 import { state } from './talk.js';
@@ -351,6 +352,7 @@ function draw() {
         ` ${rest}`,
         h('span.warn', {}, loses(g)),
       ),
+      explained.diagnosis(),
       h(
         'section.sec',
         {},
@@ -367,6 +369,7 @@ function draw() {
       noDetail && h('p.warn', {}, `Its partitions and members are not shown: ${noDetail}.`),
       [...topics].map(([topic, parts]) => partitions(topic, parts)),
       detail?.members.length > 0 && members(detail.members),
+      explained.events(),
     ),
   );
   lately(g);
@@ -424,6 +427,7 @@ function told(found) {
 }
 
 $('q').oninput = rows;
+const explained = explanation(() => current, draw);
 const refresh = watch('/api/groups', STEP_MS, told);
 addEventListener('keydown', (e) => {
   if (e.target.closest('input, dialog')) return;

@@ -35,6 +35,7 @@ function head(info) {
     ['chart', 'Chart', '', `${here}&tab=chart`],
     ['partitions', 'Partitions', fmt.int(info.partitions.length), `${here}&tab=partitions`],
     ['groups', 'Groups', info.readersKnown ? fmt.int(info.readers.length) : '', group],
+    ['clients', 'Clients', '', `${here}&tab=clients`],
     ['history', 'History', '', `history${here}`],
     ['settings', 'Settings', changed ? `${changed} changed` : '', `${here}&tab=settings`],
   ];
@@ -62,6 +63,9 @@ async function showOtherTab(info) {
   if (tab === 'partitions') {
     const { partitions } = await import('./topic-tables.js');
     $('main').append(partitions(info, head));
+  } else if (tab === 'clients') {
+    const { clientTable } = await import('./client-table.js');
+    $('main').append(clientTable(topic));
   } else if (tab === 'chart') {
     const { topicChart } = await import('./topic-chart.js');
     $('main').append(topicChart(topic));

@@ -11,6 +11,7 @@ const PAGES = [
   ['home', 'Home', 'home'],
   ['topics', 'Topics', 'topics'],
   ['groups', 'Groups', 'groups'],
+  ['clients', 'Clients: who writes and reads', 'clients'],
   ['registry', 'Schemas', 'registry'],
   ['cluster', 'Cluster', 'cluster'],
   ['access', 'Access: users and ACLs', 'access'],

@@ -14,6 +14,7 @@ const PAGES = [
   ['home', 'Home', 'h'],
   ['topics', 'Topics', 't'],
   ['groups', 'Groups', 'g'],
+  ['clients', 'Clients', 'l'],
   ['registry', 'Schemas', 's'],
   ['cluster', 'Cluster', 'c'],
   ['access', 'Access', 'a'],

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import moldau.client.Admin;
@@ -13,8 +14,8 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.http.CallerClients;
-import moldau.status.GroupLag;
 import moldau.status.GroupSurvey;
+import moldau.status.WrittenAt;
 import moldau.test.Moldau;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,7 +36,7 @@ class LagInTimeTest {
     private final CallerClients cluster = new CallerClients(broker.bootstrapServers());
     private final Admin admin = cluster.admin();
     private final int brokerId = admin.describeCluster().brokers().getFirst().brokerId();
-    private final GroupSurvey survey = new GroupSurvey(_ -> cluster.recordTimes());
+    private final GroupSurvey survey = new GroupSurvey(cluster::recordTimes);
 
     @AfterEach
     void stop() {
@@ -62,8 +63,24 @@ class LagInTimeTest {
         lookUntil(_ -> fare("billing").behindMs() == 0);
 
         write(paid.topic(), 1, 1);
-        var lag = new GroupLag(brokerId, cluster::recordTimes);
-        lookUntil(_ -> lag.lags(admin).rows().stream().anyMatch(each -> each.behindMs() >= HOUR_MS));
+        lookUntil(_ -> fare("billing").behindMs() >= HOUR_MS);
+    }
+
+    @Test
+    void anOpenTransactionIsLagUntilItAborts() {
+        TopicPartition paid = createWithOldRecords("paid", 1, 0).getFirst();
+        admin.groups().commit("billing", Map.of(paid, 0L));
+        try (Producer producer = Producer.open(
+                Map.of("bootstrap.servers", broker.bootstrapServers(), "transactional.id", "payer"))) {
+            producer.initTransactions();
+            long timeMs = System.currentTimeMillis() - 2 * HOUR_MS;
+            producer.send(new Event("paid", 0, timeMs, null, new byte[1], List.of())).join();
+            lookUntil(_ -> fare("billing").behindMs() >= HOUR_MS);
+            producer.abortTransaction();
+        }
+        lookUntil(_ -> fare("billing").behindMs() == 0);
+        write("paid", 1, 1);
+        lookUntil(_ -> fare("billing").behindMs() >= HOUR_MS);
     }
 
     @Test
@@ -86,12 +103,12 @@ class LagInTimeTest {
             return fare("slow").behindMs() >= HOUR_MS;
         });
 
-        commit("stuck", wide, 2);
-        var lag = new GroupLag(brokerId, cluster::recordTimes);
+        var times = new WrittenAt(cluster::recordTimes);
+        Map<TopicPartition, Long> ends = admin.offsets(wide, Admin.LATEST);
         lookUntil(look -> {
-            commit("slow", wide, look % 2);
-            return lag.lags(admin).rows().stream()
-                    .filter(each -> each.group().equals("stuck") && each.behindMs() >= HOUR_MS).count() == MANY;
+            var offsets = new TreeSet<>(List.of(look % 2L, 2L));
+            times.learn(wide.stream().collect(Collectors.toMap(each -> each, _ -> offsets)), ends);
+            return wide.stream().allMatch(each -> times.of(each, 2) > 0);
         });
     }
 

@@ -109,9 +109,9 @@ class MetricsTest {
             consumer.seekToBeginning(List.of(CLICKS));
             int read = 0;
             while (read < RECORDS) read += consumer.poll(Duration.ofSeconds(1)).count();
-            consumer.commitSync(Map.of(CLICKS, new OffsetAndMetadata(READ)));
-
+            // After the commit, the node reads too: it wants the age of the group's next record.
             Scrape told = Scrape.of(pages);
+            consumer.commitSync(Map.of(CLICKS, new OffsetAndMetadata(READ)));
 
             assertEquals(RECORDS, told.one(TOPIC_METRICS + "messagesin_total{topic=\"clicks\"}"));
             assertEquals(RECORDS, told.one(TOPIC_METRICS + "totalproducerequests_total{topic=\"clicks\"}"));
@@ -134,7 +134,7 @@ class MetricsTest {
             assertEquals(1, told.one("kafka_controller_kafkacontroller_activecontrollercount"));
 
             String of = "{consumergroup=\"readers\",topic=\"clicks\",partition=\"0\"}";
-            // The lag is left out of an answer for which it comes too late.
+            // The lag is measured in the background.
             while (!told.values().containsKey("kafka_consumergroup_lag_seconds" + of)) {
                 NodeProcess.pause();
                 told = Scrape.of(pages);

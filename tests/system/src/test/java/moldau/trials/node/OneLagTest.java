@@ -17,7 +17,6 @@ import moldau.client.consumer.AcknowledgeType;
 import moldau.client.consumer.KafkaShareConsumer;
 import moldau.http.CallerClients;
 import moldau.status.ClusterOverview;
-import moldau.status.GroupLag;
 import moldau.status.GroupPosition;
 import moldau.status.GroupSurvey;
 import moldau.status.LagCount;
@@ -32,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Commands, console, metrics and warnings have the same lag, on brokers that lead and coordinate different parts.
+/// Commands, console and warnings have the same lag, on brokers that lead and coordinate different parts.
 @Tag("long")
 @Tag("services")
 @Timeout(180)
@@ -79,17 +78,24 @@ class OneLagTest {
     }
 
     @Test
-    void anAssignedPartitionWithoutACommitCountsFromTheStartOfItsLog() throws Exception {
+    void anAssignedPartitionWithoutACommitCountsFromWhereItsMemberBegan() throws Exception {
         write("a");
         write("b");
         admin.groups().commit("g", Map.of(new TopicPartition("jobs", 0), 2L));
         admin.deleteRecords(Map.of(new TopicPartition("jobs", 1), 1L));
         for (String protocol : List.of("classic", "consumer")) {
-            try (Consumer consumer = Consumer.open(Map.of("bootstrap.servers", nodes.bootstrapServers(),
-                    "group.id", "g", "group.protocol", protocol, "enable.auto.commit", "false"))) {
-                consumer.subscribe(List.of("jobs"));
-                while (consumer.assignment().size() < PARTITIONS) consumer.poll(Duration.ofMillis(50));
-                awaitLag(3, GroupPosition.of(admin.groups().describe("g"), admin.groups().committed("g")));
+            for (var reset : Map.of("earliest", 3, "latest", 0).entrySet()) {
+                try (Consumer consumer = Consumer.open(Map.of("bootstrap.servers", nodes.bootstrapServers(),
+                        "group.id", "g", "group.protocol", protocol, "enable.auto.commit", "false",
+                        "auto.offset.reset", reset.getKey()))) {
+                    consumer.subscribe(List.of("jobs"));
+                    while (consumer.assignment().size() < PARTITIONS) consumer.poll(Duration.ofMillis(50));
+                    var position = GroupPosition.of(admin.groups().describe("g"), admin.groups().committed("g"));
+                    while (LagTotal.of(LagCount.of(admin, position)).hasUnknownLag()) {
+                        consumer.poll(Duration.ofMillis(50));
+                    }
+                    awaitLag(reset.getValue(), position);
+                }
             }
         }
     }
@@ -125,11 +131,9 @@ class OneLagTest {
     private void awaitLag(long records, GroupPosition position) throws Exception {
         List<Integer> brokers =
                 admin.describeCluster().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
-        ConsoleOfTwo.await(Collections.nCopies(4, records), () -> List.of(
+        ConsoleOfTwo.await(Collections.nCopies(3, records), () -> List.of(
                 LagTotal.of(LagCount.of(admin, position)).knownRecords(),
                 new ClusterOverview(() -> admin, cluster::recordTimes).next().groups().getFirst().records(),
-                brokers.stream().flatMap(each -> new GroupLag(each, cluster::recordTimes).lags(admin).rows().stream())
-                        .mapToLong(GroupLag.Row::records).sum(),
-                new GroupSurvey(_ -> cluster.recordTimes()).look(admin, brokers).all().getFirst().lag()));
+                new GroupSurvey(cluster::recordTimes).look(admin, brokers).all().getFirst().lag()));
     }
 }

@@ -15,7 +15,7 @@ import moldau.client.GroupDescription;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
 
-/// `moldau group describe|members|reset|delete NAME`.
+/// `moldau group describe|members|explain|reset|delete NAME`.
 public final class Group {
     private Group() {}
 
@@ -25,11 +25,12 @@ public final class Group {
         return switch (verb) {
             case "describe" -> describe(terminal, rest);
             case "members" -> GroupMembers.run(terminal, rest);
+            case "explain" -> GroupExplain.run(terminal, rest);
             case "reset" -> GroupReset.run(terminal, rest);
             case "delete" -> delete(terminal, rest);
             case "list", "ls" -> GroupList.run(terminal, rest);
             default -> throw Failure.unknownVerb("moldau group", verb,
-                    List.of("describe", "members", "reset", "delete", "list"));
+                    List.of("describe", "members", "explain", "reset", "delete", "list"));
         };
     }
 

@@ -12,6 +12,7 @@ import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.WholeBatches;
+import moldau.client.engine.consumer.RecordTimes;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -155,6 +156,13 @@ public final class ClusterClients implements AutoCloseable {
     /// @param chosen settings that options stand for: they beat those of the connection
     public Consumer consumer(Map<String, String> chosen) {
         return Consumer.open(with(chosen));
+    }
+
+    /// As above, for a consumer that reads only timestamps. It commits nothing, even if the connection names a group.
+    public Consumer recordTimes(Map<String, String> chosen) {
+        var all = new HashMap<>(chosen);
+        all.put("enable.auto.commit", "false");
+        return RecordTimes.open(with(all));
     }
 
     /// As above, for a consumer that hands out whole batches.

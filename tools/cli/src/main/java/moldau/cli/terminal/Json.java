@@ -1,6 +1,8 @@
 package moldau.cli.terminal;
 
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
 
 /// Writes JSON, one value a line as `-o json` wants it: no library is loaded for that.
 public final class Json {
@@ -88,6 +90,28 @@ public final class Json {
     public Json add(long value) {
         comma();
         text.append(value);
+        return this;
+    }
+
+    /// Adds maps, lists, strings, booleans, whole numbers and null.
+    public Json addTree(Object value) {
+        switch (value) {
+            case Map<?, ?> map -> {
+                begin();
+                map.forEach((name, each) -> name((String) name).addTree(each));
+                end();
+            }
+            case List<?> list -> {
+                open('[');
+                list.forEach(this::addTree);
+                endList();
+            }
+            case String string -> add(string);
+            case null, default -> {
+                comma();
+                text.append(value);
+            }
+        }
         return this;
     }
 

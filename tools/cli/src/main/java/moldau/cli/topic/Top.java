@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -20,6 +19,9 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Refused;
+import moldau.status.ClientCensus;
+import moldau.status.ClientUsage;
 import moldau.status.ClusterOverview;
 
 /// `moldau top`: shows the write rate, the busiest topics and the lagging groups, refreshed every two seconds. It works
@@ -48,8 +50,7 @@ public final class Top {
 
     private static int look(Terminal terminal, ClusterClients cluster, int lines, boolean isJson, boolean isOnce) {
         cluster.prefer("auto.offset.reset", "earliest");
-        var overview =
-                new ClusterOverview(cluster::admin, () -> cluster.consumer(Map.of("enable.auto.commit", "false")));
+        var overview = new ClusterOverview(cluster::admin, cluster::recordTimes);
         overview.next();
         try (Stopping stopping = Stopping.onSignal()) {
             while (!stopping.isAsked()) {
@@ -57,6 +58,8 @@ public final class Top {
                 ClusterOverview.Moment now = overview.next();
                 String text = isJson ? json(now, lines) : text(now, lines);
                 terminal.out().print(isOnce ? text : CLEAR + text);
+                // Scripts parse the output of one measurement, so only a person's screen gets the clients.
+                if (!isOnce) printClients(terminal.out(), cluster, lines);
                 terminal.out().flush();
                 if (isOnce) break;
             }
@@ -64,6 +67,19 @@ public final class Top {
             Thread.currentThread().interrupt();
         }
         return Exit.OK;
+    }
+
+    private static void printClients(PrintStream out, ClusterClients cluster, int lines) {
+        List<ClientUsage> busy;
+        try {
+            busy = ClientCensus.take(cluster.admin(), new ClientCensus.Filter("", "", false), _ -> false).rows()
+                    .stream().filter(each -> each.bytesPerSecond() > 0).limit(lines).toList();
+        } catch (Refused _) {
+            return;
+        }
+        if (busy.isEmpty()) return;
+        out.println();
+        ClientsCommand.table(busy).print(out);
     }
 
     private static String json(ClusterOverview.Moment now, int lines) {

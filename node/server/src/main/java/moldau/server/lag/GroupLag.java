@@ -1,0 +1,43 @@
+package moldau.server.lag;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import moldau.status.LagTotal;
+import moldau.status.PartitionLag;
+
+/// One group's lag in all its topics.
+///
+/// @param isKnown false for a share group that has not been measured lately
+record GroupLag(String group, int members, boolean isKnown, List<TopicLag> topics) {
+
+    Stream<PartitionLag> partitions() {
+        return topics.stream().flatMap(each -> each.partitions().stream());
+    }
+
+    GroupLag timed(UnaryOperator<PartitionLag> time) {
+        return new GroupLag(group, members, isKnown,
+                topics.stream().map(each -> each.with(each.partitions().stream().map(time).toList())).toList());
+    }
+
+    boolean isSummed() {
+        return topics.stream().anyMatch(each -> !each.isDetailed());
+    }
+
+    LagTotal total() {
+        long records = 0;
+        boolean hasUnknownLag = !isKnown;
+        boolean lacksSample = false;
+        var kept = new ArrayList<PartitionLag>();
+        for (TopicLag each : topics) {
+            records += Math.max(0, each.records());
+            hasUnknownLag |= each.unknown() > 0;
+            lacksSample |= each.lacksSample();
+            kept.addAll(each.partitions());
+        }
+        LagTotal times = LagTotal.of(kept);
+        return new LagTotal(records, hasUnknownLag, times.notDue(), times.knownBehindMs(),
+                hasUnknownLag || lacksSample || times.hasUnknownAge(), times.leftMs());
+    }
+}

@@ -1,0 +1,94 @@
+package moldau.server.lag;
+
+import java.io.IOException;
+import java.util.NavigableMap;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import moldau.base.metrics.Exposition;
+import moldau.base.metrics.Metric;
+import moldau.status.PartitionLag;
+
+/// Writes consumer lag under the metric names of kafka_exporter. It takes each group from the result that is the latest
+/// by then, so a scraper that reads slowly keeps no old result in memory.
+record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Exposition to) {
+
+    private static final String GROUP = "consumergroup";
+    private static final Metric OFFSET = group("current_offset", "The group's committed offset in the partition");
+    private static final Metric LAG = group("lag",
+            "Consumer lag: records in the partition that wait for the group, without jobs that are not due");
+    private static final Metric OFFSET_SUM = group("current_offset_sum",
+            "Sum of the group's committed offsets in the topic");
+    private static final Metric LAG_SUM = group("lag_sum",
+            "Consumer lag of the group, summed over the topic's partitions");
+    private static final Metric MEMBERS = group("members", "Members in the group");
+    private static final Metric SECONDS = group(
+            "lag_seconds", "Consumer lag in seconds: the age of the oldest record that the group has not consumed");
+    private static final Metric LEFT = group("retention_left_seconds",
+            "Seconds until retention may delete the oldest record that the group has not consumed");
+    private static final Metric AGE = own("lag_age_seconds",
+            "Seconds since this node last measured the lag of its groups");
+    private static final Metric SUMMED = own("lag_summed_groups",
+            "Groups that report only sums for each topic, because of moldau.metrics.lag.series.max or the heap");
+    private static final Metric UNKNOWN = own("lag_unknown_partitions",
+            "Partitions of this node's groups whose lag is unknown, and is missing from the sums");
+
+    private interface Writer<T> {
+        void write(String group, T it) throws IOException;
+    }
+
+    private static Metric group(String name, String help) {
+        return Metric.attribute("kafka", GROUP, name, help);
+    }
+
+    private static Metric own(String name, String help) {
+        return Metric.attribute("moldau", "", name, help);
+    }
+
+    void write(long ageMs) throws IOException {
+        to.sample(AGE, ageMs / 1e3);
+        to.sample(SUMMED, latest.get().values().stream().filter(GroupLag::isSummed).count());
+        to.sample(UNKNOWN, latest.get().values().stream().flatMap(each -> each.topics().stream())
+                .mapToLong(TopicLag::unknown).sum());
+        eachGroup((group, it) -> to.sample(MEMBERS, it.members(), GROUP, group));
+        eachTopic((group, it) -> ofTopic(OFFSET_SUM, group, it, it.offsetSum()));
+        eachTopic((group, it) -> ofTopic(LAG_SUM, group, it, it.records()));
+        eachTopic((group, it) -> ofPartitions(OFFSET, group, it, PartitionLag::offset));
+        eachTopic((group, it) -> ofPartitions(LAG, group, it, PartitionLag::records));
+        eachTopic((group, it) -> ofTime(SECONDS, group, it, each -> each.behindMs() / 1e3));
+        eachTopic((group, it) -> ofTime(LEFT, group, it, each -> each.leftMs() / 1e3));
+    }
+
+    private void eachGroup(Writer<GroupLag> writer) throws IOException {
+        for (var at = latest.get().firstEntry(); at != null; at = latest.get().higherEntry(at.getKey())) {
+            writer.write(at.getKey(), at.getValue());
+        }
+    }
+
+    private void eachTopic(Writer<TopicLag> writer) throws IOException {
+        eachGroup((group, it) -> {
+            for (TopicLag each : it.topics()) writer.write(group, each);
+        });
+    }
+
+    private void ofTopic(Metric metric, String group, TopicLag it, double value) throws IOException {
+        if (value >= 0) to.sample(metric, value, GROUP, group, "topic", it.topic());
+    }
+
+    private void ofPartitions(Metric metric, String group, TopicLag it, ToDoubleFunction<PartitionLag> figure)
+            throws IOException {
+        if (!it.isDetailed()) return;
+        for (PartitionLag each : it.partitions()) {
+            double value = figure.applyAsDouble(each);
+            if (value < 0) continue;
+            to.sample(metric, value, GROUP, group, "topic", it.topic(), "partition",
+                    Integer.toString(each.partition().partition()));
+        }
+    }
+
+    /// A group that gives only sums keeps one time for each topic, because alerts must see a group that has died.
+    private void ofTime(Metric metric, String group, TopicLag it, ToDoubleFunction<PartitionLag> figure)
+            throws IOException {
+        if (it.isDetailed()) ofPartitions(metric, group, it, figure);
+        else for (PartitionLag each : it.partitions()) ofTopic(metric, group, it, figure.applyAsDouble(each));
+    }
+}

@@ -1,0 +1,122 @@
+package moldau.server.lag;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import moldau.client.GroupDescription.Member;
+import moldau.client.TopicPartition;
+import moldau.state.group.GroupSnapshot;
+import moldau.state.group.offsets.TopicOffsets;
+import moldau.status.BrokerOffsets;
+import moldau.status.MemberFetches;
+import moldau.status.PartitionLag;
+
+/// Counts the lag in records of one group after the other, and keeps single partitions for as long as its limits allow.
+/// No I/O.
+final class LagTally {
+
+    private static final int SERIES_OF_A_PARTITION = 4;
+
+    /// The order in which groups get their partitions kept: those with members, and then by their latest commits.
+    static final Comparator<GroupSnapshot> BY_RANK = Comparator
+            .comparingLong((GroupSnapshot each) -> each.members() > 0 ? Long.MAX_VALUE : lastCommitMs(each)).reversed()
+            .thenComparing(each -> each.listing().groupId());
+
+    /// @param seriesMax past so many series, groups without members give only sums
+    /// @param partitionsMax what the memory allows, for all groups
+    record Limits(int seriesMax, int partitionsMax) {}
+
+    private final Limits limits;
+    private final BrokerOffsets starts;
+    private final BrokerOffsets ends;
+    private final MemberFetches fetches;
+    private long detailed;
+    private long sampled;
+
+    LagTally(Limits limits, BrokerOffsets starts, BrokerOffsets ends, MemberFetches fetches) {
+        this.limits = limits;
+        this.starts = starts;
+        this.ends = ends;
+        this.fetches = fetches;
+    }
+
+    private static long lastCommitMs(GroupSnapshot group) {
+        long lastMs = 0;
+        for (TopicOffsets each : group.offsets()) lastMs = Math.max(lastMs, each.lastCommitWallMs());
+        return lastMs;
+    }
+
+    /// Returns the partitions that are assigned to the members, and have no committed offset.
+    static Set<TopicPartition> uncommitted(GroupSnapshot group, List<Member> members) {
+        if (members.isEmpty()) return Set.of();
+        var byTopic = group.offsets().stream().collect(Collectors.toMap(TopicOffsets::topic, each -> each));
+        return members.stream().flatMap(each -> each.assigned().stream())
+                .filter(at -> !byTopic.containsKey(at.topic()) || byTopic.get(at.topic()).offset(at.partition()) < 0)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    GroupLag ofConsumers(GroupSnapshot group, List<Member> members) {
+        String name = group.listing().groupId();
+        Set<TopicPartition> uncommitted = uncommitted(group, members);
+        var committed = new ArrayList<TopicOffsets>(group.offsets().size());
+        int count = uncommitted.size();
+        for (TopicOffsets each : group.offsets()) {
+            if (!ends.byTopic().containsKey(each.topic())) continue;
+            committed.add(each);
+            count += each.partitions().length;
+        }
+        boolean isDetailed = admits(group, count);
+        if (!isDetailed && uncommitted.isEmpty()) {
+            return new GroupLag(name, group.members(), true, committed.stream().map(each -> sample(TopicLag.summed(
+                    each, starts.byTopic().get(each.topic()), ends.byTopic().get(each.topic())))).toList());
+        }
+        var all = new ArrayList<PartitionLag>(count);
+        for (TopicOffsets topic : committed) {
+            for (int i = 0; i < topic.partitions().length; i++) {
+                if (topic.offsets()[i] < 0) continue;
+                add(new TopicPartition(topic.topic(), topic.partitions()[i]), topic.offsets()[i], -1, all);
+            }
+        }
+        Map<TopicPartition, Long> firsts = fetches.firstOffsets(name, members, uncommitted::contains);
+        for (TopicPartition each : uncommitted) add(each, -1, firsts.getOrDefault(each, PartitionLag.UNKNOWN), all);
+        return byTopic(group, all, isDetailed);
+    }
+
+    private void add(TopicPartition at, long offset, long firstFetched, List<PartitionLag> to) {
+        long[] ofTopic = ends.byTopic().get(at.topic());
+        if (ofTopic == null || at.partition() < 0 || at.partition() >= ofTopic.length) return;
+        to.add(PartitionLag.of(at, offset, firstFetched, starts.of(at), ends.of(at)));
+    }
+
+    /// @param lags null if they are not known
+    GroupLag ofQueue(GroupSnapshot group, List<PartitionLag> lags) {
+        return lags == null ? new GroupLag(group.listing().groupId(), group.members(), false, List.of())
+                : byTopic(group, lags, admits(group, lags.size()));
+    }
+
+    private GroupLag byTopic(GroupSnapshot group, List<PartitionLag> all, boolean isDetailed) {
+        var topics = new ArrayList<TopicLag>();
+        all.stream().collect(Collectors.groupingBy(each -> each.partition().topic(), TreeMap::new, Collectors.toList()))
+                .forEach((topic, its) -> topics.add(TopicLag.detailed(topic, its)));
+        if (!isDetailed) topics.replaceAll(each -> sample(each.withoutDetail()));
+        return new GroupLag(group.listing().groupId(), group.members(), true, topics);
+    }
+
+    private boolean admits(GroupSnapshot group, int partitions) {
+        long wanted = detailed + partitions;
+        boolean fits = wanted <= limits.partitionsMax
+                && (group.members() > 0 || wanted * SERIES_OF_A_PARTITION <= limits.seriesMax);
+        if (fits) detailed = wanted;
+        return fits;
+    }
+
+    private TopicLag sample(TopicLag sums) {
+        sampled += sums.partitions().size();
+        return sampled <= limits.partitionsMax ? sums : sums.with(List.of());
+    }
+}

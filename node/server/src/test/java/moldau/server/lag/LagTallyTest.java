@@ -1,0 +1,81 @@
+package moldau.server.lag;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import moldau.base.metrics.Exposition;
+import moldau.base.metrics.Recent;
+import moldau.client.GroupDescription;
+import moldau.client.TopicPartition;
+import moldau.state.group.GroupSnapshot;
+import moldau.state.group.offsets.TopicOffsets;
+import moldau.status.BrokerOffsets;
+import moldau.status.MemberFetches;
+import moldau.status.PartitionLag;
+import moldau.wire.message.ListGroupsResponse;
+import org.junit.jupiter.api.Test;
+
+/// What the metrics say of groups on a topic whose partition 2 has a leader that does not respond.
+class LagTallyTest {
+    private final BrokerOffsets starts = new BrokerOffsets(Map.of("t", new long[] {0, 5, -1}), Set.of(1), false);
+    private final BrokerOffsets ends = new BrokerOffsets(Map.of("t", new long[] {10, 30, -1}), Set.of(1), false);
+
+    private static GroupSnapshot group(String name, int members, long commitMs, long... offsets) {
+        int[] partitions = IntStream.range(0, offsets.length).toArray();
+        return new GroupSnapshot(ListGroupsResponse.Group.DEFAULT.withGroupId(name), members, name,
+                List.of(new TopicOffsets("t", partitions, offsets, commitMs),
+                        new TopicOffsets("deleted", partitions, offsets, commitMs)));
+    }
+
+    private List<String> series(LagTally.Limits limits, GroupSnapshot... groups) throws IOException {
+        var tally = new LagTally(limits, starts, ends, MemberFetches.NONE);
+        var lags = new TreeMap<String, GroupLag>();
+        Stream.of(groups).sorted(LagTally.BY_RANK).map(each -> tally.ofConsumers(each, List.of()))
+                .forEach(each -> lags.put(each.group(), each.timed(it -> it.records() < 0 ? it : new PartitionLag(
+                        it.partition(), it.offset(), it.next(), it.end(), it.records(), 0, 7_000, -1))));
+        var bytes = new ByteArrayOutputStream();
+        var page = new Exposition(bytes, new Recent(), 0);
+        new GroupLagMetrics(() -> lags, page).write(1_500);
+        page.flush();
+        return bytes.toString(StandardCharsets.UTF_8).lines().filter(each -> !each.startsWith("#"))
+                .map(each -> each.replaceAll("kafka_consumergroup_|\\w+=|\"", "")).toList();
+    }
+
+    @Test
+    void pastTheLimitTheOldestGroupsWithoutMembersGiveSumsAndOneTime() throws IOException {
+        List<String> all = series(new LagTally.Limits(24, 100),
+                group("old", 0, 1, 4, 2, 9), group("recent", 0, 2, 4, 2, 9), group("running", 1, 0, 4, 2, 9));
+
+        assertEquals(List.of("members{old} 0", "current_offset_sum{old,t} 15", "lag_sum{old,t} 31",
+                "lag_seconds{old,t} 7"), all.stream().filter(each -> each.contains("{old")).toList());
+        assertEquals(List.of("lag{recent,t,0} 6", "lag{recent,t,1} 25", "lag{running,t,0} 6", "lag{running,t,1} 25"),
+                all.stream().filter(each -> each.startsWith("lag{")).toList());
+        assertTrue(all.containsAll(List.of("moldau_lag_age_seconds 1.5", "moldau_lag_summed_groups 1",
+                "moldau_lag_unknown_partitions 3", "lag_sum{recent,t} 31", "current_offset{recent,t,2} 9")), "" + all);
+    }
+
+    @Test
+    void onlyTheMemoryTakesPartitionsFromAGroupWithMembers() throws IOException {
+        assertTrue(series(new LagTally.Limits(0, 2), group("g", 1, 0, 4, 2)).contains("moldau_lag_summed_groups 0"));
+        assertTrue(series(new LagTally.Limits(0, 1), group("g", 1, 0, 4, 2)).contains("moldau_lag_summed_groups 1"));
+    }
+
+    @Test
+    void aPartitionWithoutACommitOrAKnownFetchIsUnknown() {
+        var member = new GroupDescription.Member("m", "", "", "app", "/h", GroupDescription.Speaks.CLASSIC, 0,
+                List.of(), "", List.of(new TopicPartition("t", 0), new TopicPartition("t", 1)), List.of());
+        GroupLag lag = new LagTally(new LagTally.Limits(99, 99), starts, ends, MemberFetches.NONE)
+                .ofConsumers(group("g", 1, 0, Long.MAX_VALUE), List.of(member));
+
+        assertEquals(List.of(0L, -1L), lag.partitions().map(PartitionLag::records).toList());
+    }
+}

@@ -1,0 +1,71 @@
+package moldau.status.explain;
+
+import static moldau.status.Amounts.span;
+import static moldau.status.explain.Inquest.names;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import moldau.base.Printable;
+import moldau.client.GroupDescription.Member;
+import moldau.client.TopicPartition;
+
+/// The causes that lie in the partitions themselves.
+record PartitionCauses(Inquest it) {
+
+    void noLeader() {
+        List<TopicPartition> leaderless = it.open(at -> it.was(at).leader() < 0 && it.is(at).leader() < 0);
+        if (leaderless.isEmpty()) return;
+        it.found(LagCause.NO_LEADER, null, leaderless,
+                "There has been no leader for " + names(leaderless) + " for at least " + span(it.windowMs) + ".",
+                "Start the brokers that have the replicas. moldau cluster status names them.");
+    }
+
+    void onlyMarkers() {
+        List<TopicPartition> done = it.open(at -> it.is(at).hasOnlyMarkers() && it.was(at).lag().records() > 0
+                && !it.hasMoved(at));
+        if (done.isEmpty()) return;
+        it.found(LagCause.ONLY_MARKERS, null, done,
+                "No committed record follows the group's offset in " + names(done) + ". " + it.lag(done),
+                "Nothing needs to be done. Markers take up offsets, and many clients commit only behind a record.");
+    }
+
+    /// Whether the same transaction has kept the last stable offset below the end in both samples.
+    boolean isBlocked(TopicPartition at) {
+        long stable = it.is(at).stable();
+        return stable >= 0 && stable == it.was(at).stable() && stable < it.was(at).lag().end();
+    }
+
+    /// Where no broker says how the members fetch, a group that stands just before an open transaction shows it too.
+    void standsAtTransaction(Member member, List<TopicPartition> among) {
+        heldByTransaction(member, it.open(among, at -> isBlocked(at) && it.isStalled(at)
+                && it.is(at).lag().offset() >= 0
+                && it.is(at).lag().next() <= it.is(at).stable() && it.is(at).lag().next() >= it.is(at).stable() - 1),
+                "The group stands there, as consumers with read_committed must; its isolation level is not visible.");
+    }
+
+    void heldByTransaction(Member member, List<TopicPartition> held, String proof) {
+        var byProducer = held.stream().collect(Collectors.groupingBy(
+                at -> it.is(at).transaction() == null ? -1 : it.is(at).transaction().producerId(), TreeMap::new,
+                Collectors.toList()));
+        for (List<TopicPartition> its : byProducer.values()) {
+            GroupSample.Partition first = it.is(its.getFirst());
+            boolean isNamed = first.transaction() != null && first.transaction().id() != null;
+            it.found(LagCause.OPEN_TRANSACTION, member, its, describe(first.transaction()) + " It holds " + names(its)
+                    + ", from offset " + first.stable() + " of " + its.getFirst() + ". " + proof,
+                    isNamed ? "Have its producer commit or abort. If that producer is gone, wait for the timeout, or"
+                            + " use moldau txn abort."
+                            : "Look for it with moldau txn ls --open. If no coordinator knows it, it hangs: use"
+                            + " kafka-transactions.sh find-hanging.");
+        }
+    }
+
+    private String describe(GroupSample.OpenTransaction open) {
+        if (open == null) return "A transaction has been open for at least " + span(it.windowMs) + ".";
+        String age = span(Math.max(0, open.ageMs()));
+        return open.id() == null
+                ? "A transaction of producer " + open.producerId() + " is open, with its last record " + age + " old."
+                : "Transaction " + Printable.escape(open.id()) + " has been open for " + age + ", and times out after "
+                        + span(open.timeoutMs()) + ".";
+    }
+}

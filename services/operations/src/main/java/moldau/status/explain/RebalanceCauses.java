@@ -1,0 +1,116 @@
+package moldau.status.explain;
+
+import static moldau.status.Amounts.span;
+import static moldau.status.explain.Inquest.name;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import moldau.client.GroupDescription.Member;
+import moldau.wire.message.DescribeClusterResponse.Event;
+import moldau.wire.observer.EventText;
+import moldau.wire.observer.MembershipChange;
+
+/// The causes that a group's events show.
+record RebalanceCauses(Inquest it) {
+
+    /// Long enough for three members in turn to exceed the default of `max.poll.interval.ms`.
+    private static final long HISTORY_MS = 1_800_000;
+    private static final long RECENT_MS = 20_000;
+    private static final int LIVES_MIN = 3;
+    private static final int REJOINS_MIN = 5;
+
+    /// Returns whether it has found them.
+    boolean repeated() {
+        List<Event> events = it.now.activity().events().stream().filter(each -> each.ageMs() < HISTORY_MS).toList();
+        List<Event> lives = shortLives(events);
+        List<Event> rejoins = rejoins(events);
+        if (lives.size() >= LIVES_MIN && goesOn(lives)) {
+            report(lives, "joined and went", "Read that consumer's log for crashes and restarts. If it needs longer"
+                    + " than max.poll.interval.ms between polls, raise that or lower max.poll.records.");
+        } else if (rejoins.size() >= REJOINS_MIN && goesOn(rejoins)) {
+            report(rejoins, "began a rebalance", "Find out why that consumer subscribes again, or why the topics that"
+                    + " match its subscription keep changing.");
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /// Returns the departures of members that joined after the previous such departure. In a rolling restart, all that
+    /// leave were there before the first one left, so it counts once, whatever the clients call themselves.
+    private static List<Event> shortLives(List<Event> events) {
+        var joined = new HashSet<String>();
+        var departures = new ArrayList<Event>();
+        for (Event each : events) {
+            MembershipChange change = MembershipChange.of(each.change());
+            if (change == MembershipChange.JOINED) joined.add(each.memberId());
+            if (change == null || !change.isDeparture() || !joined.contains(each.memberId())) continue;
+            departures.add(each);
+            joined.clear();
+        }
+        return departures;
+    }
+
+    /// Returns the rebalances that one member has begun since anybody came or went. Cooperative assignors need a few
+    /// after each such change.
+    private static List<Event> rejoins(List<Event> events) {
+        var byMember = new LinkedHashMap<String, List<Event>>();
+        for (Event each : events) {
+            MembershipChange change = MembershipChange.of(each.change());
+            if (change == MembershipChange.REJOINED || change == MembershipChange.RESUBSCRIBED) {
+                byMember.computeIfAbsent(each.memberId(), _ -> new ArrayList<>()).add(each);
+            } else if (change == MembershipChange.JOINED || change != null && change.isDeparture()) {
+                byMember.clear();
+            }
+        }
+        return byMember.values().stream().max(Comparator.comparingInt(List::size)).orElse(List.of());
+    }
+
+    /// Whether the next of the series is not overdue yet.
+    private static boolean goesOn(List<Event> series) {
+        long periodMs = (series.getFirst().ageMs() - series.getLast().ageMs()) / (series.size() - 1);
+        return series.getLast().ageMs() <= Math.max(RECENT_MS, periodMs * 3 / 2);
+    }
+
+    private void report(List<Event> series, String deed, String nextStep) {
+        Event last = series.getLast();
+        boolean isOne = series.stream()
+                .allMatch(each -> each.clientId().equals(last.clientId()) && each.host().equals(last.host()));
+        it.found(new LagFinding(LagCause.REPEATED_REBALANCES, last.memberId(), List.of(), -1,
+                (isOne ? name(last.clientId(), last.host()) : "Members") + " " + deed + " " + series.size()
+                        + " times in the last " + span(series.getFirst().ageMs() + 999) + ". The latest, "
+                        + span(last.ageMs()) + " ago: " + EventText.of(last) + ".", nextStep));
+    }
+
+    /// Whether the assignment has stayed in force between the samples. A member that has just got its partitions, or
+    /// waits for them, cannot be judged.
+    boolean isSettled() {
+        return it.before.group().state().equals("Stable") && it.now.group().state().equals("Stable")
+                && !hasRebalanced();
+    }
+
+    private boolean hasRebalanced() {
+        return it.now.activity().events().stream().anyMatch(each -> each.ageMs() <= it.windowMs
+                && MembershipChange.of(each.change()) == MembershipChange.REBALANCED);
+    }
+
+    void waits() {
+        it.facts.add("The group was rebalancing, so its members were not judged. Try again when it is stable.");
+        if (hasRebalanced()) return;
+        for (Member member : it.now.members()) {
+            if (!isAwaited(it.before, member) || !isAwaited(it.now, member)) continue;
+            it.found(LagCause.REBALANCE_WAITS, member, List.of(),
+                    name(member) + " has not taken its step in the rebalance for at least " + span(it.windowMs) + ".",
+                    "A consumer takes that step when it polls. Check that its process runs, and take a thread dump."
+                            + " The group goes on without it after max.poll.interval.ms, or when its session ends.");
+        }
+    }
+
+    private static boolean isAwaited(GroupSample sample, Member member) {
+        return sample.activity().members().stream()
+                .anyMatch(each -> each.isAwaited() && each.memberId().equals(member.id()));
+    }
+}
