@@ -142,6 +142,21 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."}
+      - alert: LagNotMeasured
+        expr: moldau_lag_age_seconds > 60
+        for: 2m
+        labels: {severity: warning}
+        annotations: {summary: "The node does not measure consumer lag, so GroupBehind cannot fire. The node's log says why."}
+      - alert: ClientTooOld
+        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="client-too-old"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "A client is refused because its protocol is too old. Run moldau clients."}
+      - alert: TransactionHangs
+        expr: kafka_server_replicamanager_partitionswithlatetransactionscount > 0
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "A transaction has outlived its timeout. Run kafka-transactions.sh find-hanging."}
       - alert: ReplicasBehind
         expr: kafka_server_replicamanager_underreplicatedpartitions > 0
         for: 10m

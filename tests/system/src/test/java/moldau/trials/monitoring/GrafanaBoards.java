@@ -14,7 +14,12 @@ final class GrafanaBoards {
     private static final String SOURCE = "\"datasource\": {\"type\": \"prometheus\", \"uid\": \"${datasource}\"}";
 
     /// @param legend null for a single figure
-    record Panel(String title, String unit, String legend, String query) {
+    /// @param isAlarm whether the figure turns red above 0
+    record Panel(String title, String unit, String legend, String query, boolean isAlarm) {
+        Panel(String title, String unit, String legend, String query) {
+            this(title, unit, legend, query, false);
+        }
+
         Panel {
             query = query.replace("{", "{" + chosen(AlertRules.CLUSTER_LABELS) + ",").replace(",}", "}");
         }
@@ -31,9 +36,9 @@ final class GrafanaBoards {
             figure("Brokers", "max(kafka_brokers{})"),
             figure("Active controllers", "sum(" + CONTROLLER + "activecontrollercount{})"),
             figure("Topics", "max(" + CONTROLLER + "globaltopiccount{})"),
-            figure("Offline partitions", "max(" + CONTROLLER + "offlinepartitionscount{})"),
-            figure("Under-replicated partitions", "sum(kafka_topic_partition_under_replicated_partition{})"),
-            figure("Warnings", "sum(moldau_warnings_open{})"),
+            alarm("Offline partitions", "max(" + CONTROLLER + "offlinepartitionscount{})"),
+            alarm("Under-replicated partitions", "sum(kafka_server_replicamanager_underreplicatedpartitions{})"),
+            alarm("Warnings", "sum(moldau_warnings_open{})"),
             by("instance", "Bytes in", "Bps", rate(TRAFFIC + "bytesin_total{topic=\"\"}")),
             by("instance", "Bytes out", "Bps", rate(TRAFFIC + "bytesout_total{topic=\"\"}")),
             by("instance", "Produce latency, 99th percentile", "ms",
@@ -59,9 +64,9 @@ final class GrafanaBoards {
             by("topic", "Size of all replicas", "bytes", "kafka_log_log_size{" + TOPIC + "}"),
             new Panel("Consumer lag in time", "s", "{{consumergroup}}",
                     "max by (consumergroup) (kafka_consumergroup_lag_seconds{" + GROUP + "})"),
-            by("consumergroup", "Consumer lag in records", "short", "kafka_consumergroup_lag{" + GROUP + "}"),
+            by("consumergroup", "Consumer lag in records", "short", "kafka_consumergroup_lag_sum{" + GROUP + "}"),
             by("consumergroup", "Records consumed", "rps",
-                    "clamp_min(deriv(kafka_consumergroup_current_offset{" + GROUP + "}[$__rate_interval]), 0)"),
+                    "clamp_min(deriv(kafka_consumergroup_current_offset_sum{" + GROUP + "}[$__rate_interval]), 0)"),
             new Panel("Time until retention deletes unread records", "s", "{{consumergroup}}",
                     "min by (consumergroup) (kafka_consumergroup_retention_left_seconds{" + GROUP + "})"),
             by("consumergroup", "Members", "short",
@@ -77,6 +82,18 @@ final class GrafanaBoards {
 
     private static Panel figure(String title, String query) {
         return new Panel(title, "short", null, query);
+    }
+
+    private static Panel alarm(String title, String query) {
+        return new Panel(title, "short", null, query, true);
+    }
+
+    private static String colors(Panel panel) {
+        String mode = panel.legend == null ? "fixed" : "palette-classic";
+        return !panel.isAlarm ? "\"color\": {\"mode\": \"" + mode + "\"}"
+                : """
+                "color": {"mode": "thresholds"}, "thresholds": {"mode": "absolute",
+                  "steps": [{"color": "green", "value": null}, {"color": "red", "value": 1}]}""";
     }
 
     private static Panel by(String label, String title, String unit, String query) {
@@ -119,10 +136,10 @@ final class GrafanaBoards {
             panels.add("""
                     {"id": %d, "type": "%s", "title": %s, "gridPos": {"x": %d, "y": %d, "w": %d, "h": %d},
                      %s,
-                     "fieldConfig": {"defaults": {"unit": "%s", "min": 0, "color": {"mode": "%s"}}, "overrides": []},
+                     "fieldConfig": {"defaults": {"unit": "%s", "min": 0, %s}, "overrides": []},
                      "targets": [{"refId": "A", "instant": %b, "legendFormat": %s,
-                       "expr": %s}]}""".formatted(panels.size() + 1, isFigure ? "stat" : "timeseries", quoted(each.title),
-                    x, y, width, height, SOURCE, each.unit, isFigure ? "fixed" : "palette-classic", isFigure,
+                       "expr": %s}]}""".formatted(panels.size() + 1, isFigure ? "stat" : "timeseries",
+                    quoted(each.title), x, y, width, height, SOURCE, each.unit, colors(each), isFigure,
                     quoted(isFigure ? "" : each.legend), quoted(each.query)));
             x = (x + width) % 24;
             if (x == 0) y += height;

@@ -34,11 +34,12 @@ final class MetricList {
             Map.entry("Tiered storage", "remotelog|remotestorage|_remote(copy|delete|fetch)"),
             Map.entry("Traffic", "brokertopicmetrics"),
             Map.entry("Topics and brokers", "^kafka_(topic|broker)"),
-            Map.entry("Groups and queues", "group|share|coordinator"),
-            Map.entry("Quotas", "quota|throttl|(?<!_records)_rate$|controllermutation|_queue_size|request_time"),
+            Map.entry("Groups and queues", "group|share|coordinator|^moldau_lag_"),
+            Map.entry("Quotas",
+                    "quota|throttl|(?<!_records|_creation|_close)_rate$|controllermutation|_queue_size|request_time"),
             Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager|fetcher(manager|lag|stats)"),
             Map.entry("Controller and quorum", "^kafka_controller|raft|metadata|snapshot"),
-            Map.entry("Process", "^(jvm|process|moldau_memory)_|_kafkaserver_"),
+            Map.entry("Process", "^(jvm|process|moldau_memory)_|_kafkaserver_|_app_info_"),
             Map.entry("Requests and connections", ""));
 
     private final Map<String, String> kinds = new TreeMap<>();

@@ -56,7 +56,8 @@ final class WatchedNode implements AutoCloseable {
     String metrics() throws IOException, InterruptedException {
         while (true) {
             String told = get(address().resolve("/metrics"));
-            if (told.contains("moldau_warning{")) return told;
+            if (told.contains("moldau_warning{") && told.contains("kafka_consumergroup_lag_seconds{")
+                    && told.contains("kafka_consumergroup_members{consumergroup=\"readers\"} 1")) return told;
             Thread.sleep(500);
         }
     }

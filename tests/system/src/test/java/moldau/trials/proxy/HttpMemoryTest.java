@@ -284,7 +284,7 @@ class HttpMemoryTest {
 
     @Test
     void lagIsMeasuredWithoutUnpackingTheRecord() {
-        try (Consumer times = cluster.recordTimes()) {
+        try (Consumer times = cluster.recordTimes(Map.of("max.partition.fetch.bytes", "16384"))) {
             var partition = new TopicPartition("documents", 0);
             times.assign(List.of(partition));
             times.seek(partition, 1);
