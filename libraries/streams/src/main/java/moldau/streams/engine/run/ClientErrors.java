@@ -25,13 +25,16 @@ import moldau.client.common.errors.UnknownServerException;
 import moldau.client.common.errors.UnknownTopicOrPartitionException;
 import moldau.client.consumer.CommitFailedException;
 import moldau.streams.errors.StreamsException;
+import moldau.streams.errors.TaskMigratedException;
 
 /// Classifies client exceptions for a stream thread, both from plain clients and from those with Kafka's interfaces.
 final class ClientErrors {
-    private static final List<Class<?>> MIGRATIONS = List.of(CommitFailedException.class,
+    private static final List<Class<?>> FENCED_BY_GROUP = List.of(CommitFailedException.class,
             IllegalGenerationException.class, UnknownMemberIdException.class, FencedInstanceIdException.class,
-            ProducerFencedException.class, InvalidProducerEpochException.class, InvalidPidMappingException.class,
-            UnknownProducerIdException.class, InvalidTxnStateException.class, StaleMemberEpochException.class);
+            StaleMemberEpochException.class);
+    private static final List<Class<?>> TRANSACTION_ENDED = List.of(ProducerFencedException.class,
+            InvalidProducerEpochException.class, InvalidPidMappingException.class, UnknownProducerIdException.class,
+            InvalidTxnStateException.class);
     /// Errors that would recur for every record, so that a handler that continues would drop them all.
     private static final List<Class<?>> FATAL = List.of(AuthenticationException.class,
             AuthorizationException.class, SecurityDisabledException.class, InvalidTopicException.class,
@@ -43,7 +46,21 @@ final class ClientErrors {
 
     /// Whether the group coordinator or the transaction coordinator has fenced the thread.
     static boolean isMigration(Throwable failure) {
-        return MIGRATIONS.stream().anyMatch(each -> isCausedBy(failure, each));
+        return isFencedByGroup(failure) || TRANSACTION_ENDED.stream().anyMatch(each -> isCausedBy(failure, each));
+    }
+
+    private static boolean isFencedByGroup(Throwable failure) {
+        return FENCED_BY_GROUP.stream().anyMatch(each -> isCausedBy(failure, each));
+    }
+
+    /// Explains a failure for which [#isMigration] holds. Each thread has a transactional id of its own, so it is
+    /// nearly always the timeout that ends its transaction, and not another instance.
+    static TaskMigratedException migration(RuntimeException failure) {
+        return new TaskMigratedException((isFencedByGroup(failure)
+                ? "The group has assigned the tasks of this thread to other members: "
+                : "The broker has aborted the transaction of this thread, most likely because it was open for longer"
+                        + " than transaction.timeout.ms. Check for a slow processor, a pause or an outage: ")
+                + failure.getMessage(), failure);
     }
 
     /// Whether a send failure is fatal to the thread, regardless of the exception handler.
@@ -80,7 +97,7 @@ final class ClientErrors {
     /// Initializes this class while there is memory. A class whose initializer meets a full heap stays unusable, and no
     /// failure could be reported any more.
     static void prepare() {
-        assert !MIGRATIONS.isEmpty();
+        assert !FATAL.isEmpty();
     }
 
     /// Prepares a thread's failure for the uncaught exception handler: exceptions are wrapped in a `StreamsException`,

@@ -9,11 +9,6 @@ import moldau.streams.processor.TaskId;
 
 /// A task that a stream thread owns, with its lifecycle stage and scheduling state.
 final class HeldTask {
-    /// A task processes at most this many records, or for about this long, before the thread switches to the next task
-    /// and reads the wall clock again.
-    private static final int TURN_RECORDS_MAX = 1_000;
-    private static final long TURN_NANOS = 10_000_000;
-
     enum Stage {
         /// An active task whose stores are being restored from their changelogs.
         RESTORING,
@@ -34,8 +29,6 @@ final class HeldTask {
     boolean isAheadOfLog;
     /// The input partitions that are paused because enough of their records are buffered.
     final Set<TopicPartition> full = new HashSet<>();
-    /// How many records the task may process in its next time slice.
-    int turnRecords = 1;
     /// Whether the task's last time slice ended while it may have had more records to process.
     boolean isBusy;
     /// The task's count of processed records at its last checkpoint.
@@ -58,13 +51,6 @@ final class HeldTask {
     void replaceInputs(Set<TopicPartition> inputs) {
         task.replaceInputs(inputs);
         progress = new TaskProgress(id, inputs);
-    }
-
-    /// Adapts the number of records per time slice to the measured time, so that the clock is not read for each record.
-    void tookTurn(int records, long nanos) {
-        isBusy = records == turnRecords;
-        if (nanos > TURN_NANOS) turnRecords = Math.max(1, (int) (records * TURN_NANOS / nanos));
-        else if (isBusy) turnRecords = Math.min(TURN_RECORDS_MAX, turnRecords * 2);
     }
 
     boolean isRunning() {

@@ -277,8 +277,7 @@ final class RecordSender implements AutoCloseable {
     private synchronized boolean isForHandler(SentRecord sent, KafkaException why) {
         if (isAborting) return false;
         if (ClientErrors.isMigration(why)) {
-            fail(new TaskMigratedException("Another instance has taken over the transactions of this thread: "
-                    + why.getMessage(), why));
+            fail(ClientErrors.migration(why));
         } else if (sent.gapBefore() != null && ClientErrors.haveOneCause(why, sent.gapBefore().why())) {
             fail(sent.gapBefore().failure());
         } else if (ClientErrors.isFatal(why)) {

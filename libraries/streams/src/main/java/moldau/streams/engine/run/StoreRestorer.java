@@ -15,6 +15,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
@@ -35,6 +36,10 @@ final class StoreRestorer implements AutoCloseable {
     /// How many records a standby store receives between checkpoints, which custom stores need.
     private static final long CHECKPOINT_RECORDS = 100_000;
     private static final long FEW_RECORDS = 500;
+    /// A custom store may be slow, so it gets its records in pieces. What is left after this time is fetched again,
+    /// because the thread's running tasks have to commit.
+    private static final long STEP_MS = 1_000;
+    private static final int PIECE_RECORDS = 100;
 
     private final Application application;
     private final TaskConsumer consumer;
@@ -238,7 +243,10 @@ final class StoreRestorer implements AutoCloseable {
         meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);
         // The consumer's position is past all polled records, so if one store fails, the others must still get theirs.
         Cleanup applying = new Cleanup();
-        for (PolledRecords each : came) applying.run(() -> apply(replays.get(each.partition()), each.records()));
+        long untilMs = application.world().clock().nowMs() + STEP_MS;
+        for (PolledRecords each : came) {
+            applying.run(() -> apply(replays.get(each.partition()), each.records(), untilMs));
+        }
         applying.rethrow();
         for (ChangelogRestore each : replays.values()) {
             boolean isEndless = each.isStandby && !each.isSource;
@@ -254,7 +262,7 @@ final class StoreRestorer implements AutoCloseable {
         return !came.isEmpty();
     }
 
-    private void apply(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records) {
+    private void apply(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records, long untilMs) {
         // The consumer rewinds after a log truncation. The lost records cannot be removed from the store.
         replay.held.isAheadOfLog |= records.getFirst().offset() < replay.next;
         if (replay.held.isAheadOfLog) return;
@@ -268,9 +276,13 @@ final class StoreRestorer implements AutoCloseable {
         }
         if (due.isEmpty()) return;
         assert !replay.held.isRunning() : "task " + replay.held.id + " is restored while it runs";
-        replay.held.epochs.advance(replay.changelog, due.getLast());
-        // A source topic that serves as the changelog may have records without keys, which the table has skipped.
-        replay.held.task.restore(replay.store, due.stream().filter(each -> each.key() != null).toList());
+        int restored = restore(replay, due, untilMs);
+        if (restored < due.size()) {
+            due = due.subList(0, restored);
+            consumer.seek(replay.changelog,
+                    new OffsetAndMetadata(due.getLast().offset() + 1, due.getLast().leaderEpoch(), ""));
+            consumer.resume(List.of(replay.changelog));
+        }
         replay.next = due.getLast().offset() + 1;
         boolean isNoteDue = replay.count / CHECKPOINT_RECORDS != (replay.count + due.size()) / CHECKPOINT_RECORDS;
         replay.count += due.size();
@@ -282,6 +294,20 @@ final class StoreRestorer implements AutoCloseable {
         } else {
             listener.onBatchRestored(replay.changelog, replay.store, replay.next - 1, due.size());
         }
+    }
+
+    /// @return how many of the records the store has got, which is at least one
+    private int restore(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records, long untilMs) {
+        int pieceSize = replay.held.task.files().containsKey(replay.store) ? records.size() : PIECE_RECORDS;
+        int done = 0;
+        do {
+            var piece = records.subList(done, Math.min(records.size(), done + pieceSize));
+            replay.held.epochs.advance(replay.changelog, piece.getLast());
+            // A source topic that serves as the changelog may have records without keys, which the table has skipped.
+            replay.held.task.restore(replay.store, piece.stream().filter(each -> each.key() != null).toList());
+            done += piece.size();
+        } while (done < records.size() && application.world().clock().nowMs() < untilMs);
+        return done;
     }
 
     private long endKnown(ChangelogRestore replay) {

@@ -145,8 +145,7 @@ final class TaskCommitter {
             if (ClientErrors.isMigration(failure)) {
                 // The rebalance has ended meanwhile, and the next poll tells whether the tasks are still here.
                 if (isRebalancing && !exactlyOnce) return false;
-                throw new TaskMigratedException("The group has assigned the tasks of this thread to other members: "
-                        + failure.getMessage(), failure);
+                throw ClientErrors.migration(failure);
             }
             boolean isPassing = ClientErrors.isCausedBy(failure, RebalanceInProgressException.class)
                     || ClientErrors.isCausedBy(failure, UnknownTopicOrPartitionException.class)

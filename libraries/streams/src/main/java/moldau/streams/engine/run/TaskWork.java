@@ -27,6 +27,10 @@ final class TaskWork {
     private static final Duration TAIL_WAIT = Duration.ofMillis(50);
     /// The interval between reports of active tasks' restore progress. A shorter restoration is not reported.
     private static final long RESTORE_REPORT_MS = 3_000;
+    /// The longest time between two looks at the commit interval and the group, however long `poll.ms` is.
+    private static final long SLICE_MS_MAX = 100;
+    /// A turn also ends after this many records, so that the limits of memory are checked in time.
+    private static final int TURN_RECORDS_MAX = 1_000;
     private static final long MOVE_REPORT_MS = 500;
     private static final long IDLE_SEND_MS = 5;
     /// A poll that returns this many records suggests that more input is waiting.
@@ -51,6 +55,10 @@ final class TaskWork {
     private final LongSupplier programClock;
     private final long commitMs;
     private final boolean sendsWhenIdle;
+    private final long sliceMs;
+    private final TurnTimer turn;
+    /// The index of the task whose turn is next.
+    private int nextTask;
     private long commitAtMs;
     private long standbyAtMs;
     private long restoreReportAtMs;
@@ -74,6 +82,8 @@ final class TaskWork {
         this.committer = new TaskCommitter(consumer, sender, clock, application.config().exactlyOnce());
         this.programClock = application.hooks().wallMs();
         this.commitMs = Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
+        this.sliceMs = Math.clamp(settings.get(StreamsSettings.POLL_MS), TurnTimer.TURN_MS, SLICE_MS_MAX);
+        this.turn = new TurnTimer(application.world());
         this.sendsWhenIdle = application.clients().sendsWhenIdle();
     }
 
@@ -164,7 +174,7 @@ final class TaskWork {
         }
     }
 
-    /// Keeps restoring for up to `poll.ms`, the same time slice that running tasks get. With only one fetch per loop
+    /// Keeps restoring for the same time slice that running tasks get. With only one fetch per loop
     /// iteration, restoration would reach only a few megabytes per second.
     private void readOn(Set<TaskId> coming, long sinceMs) {
         boolean hasMore = true;
@@ -172,7 +182,7 @@ final class TaskWork {
             tasks.startComplete(false);
             long nowMs = clock.nowMs();
             if (restorer.hasTail() && nowMs < sinceMs + TAIL_MS) hasMore = restorer.step(TAIL_WAIT);
-            else if (nowMs >= standbyAtMs) return;
+            else if (nowMs >= sinceMs + sliceMs) return;
             else if (tasks.isRestoring() || restorer.isBehind(coming)) hasMore = restorer.step(BESIDE);
             else hasMore = restorer.isBehind() && restorer.step(Duration.ZERO);
         }
@@ -181,16 +191,23 @@ final class TaskWork {
     /// Processes the running tasks round-robin, until all are out of records or it is time to poll or commit.
     void process() {
         if (isFull()) return;
-        long untilMs = clock.nowMs() + settings.get(StreamsSettings.POLL_MS);
-        boolean isFirst = true;
+        long untilMs = clock.nowMs() + sliceMs;
+        List<HeldTask> all = List.copyOf(tasks.all());
+        // A task that this call does not come to keeps the next poll from waiting.
+        for (HeldTask each : all) each.isBusy = true;
         boolean isAnyBusy;
         do {
             isAnyBusy = false;
-            for (HeldTask each : tasks.all()) {
-                if (each.isRunning() && (isFirst || each.isBusy)) isAnyBusy |= process(each);
+            for (int i = 0; i < all.size(); i++) {
+                nextTask %= all.size();
+                HeldTask next = all.get(nextTask++);
+                if (!next.isRunning() || !next.isBusy) continue;
+                isAnyBusy |= process(next);
+                // One slow record in each of many tasks would outlast a transaction too.
+                if (clock.nowMs() >= untilMs) return;
             }
-            isFirst = false;
-        } while (isAnyBusy && clock.nowMs() < untilMs && !isFull() && !isCommitRequested());
+        } while (isAnyBusy && !isFull() && !isCommitRequested());
+        if (!isAnyBusy) nextTask = 0;
     }
 
     /// Whether a processor has called `context.commit()`.
@@ -217,15 +234,15 @@ final class TaskWork {
         long fromNanos = clock.nowNanos();
         int count = 0;
         long punctuatedNanos = 0;
-        boolean stopsForCommit = false;
-        while (!stopsForCommit && count < held.turnRecords && task.process(nowMs)) {
+        boolean isOver = false;
+        if (task.bufferedBytes() > 0) turn.start();
+        while (!isOver && task.process(nowMs)) {
             count++;
             if (task.isPunctuationDue()) punctuatedNanos += punctuate(task, nowMs);
-            stopsForCommit = task.commitWanted() && consumer.isSettled();
+            isOver = turn.hasRung() || count == TURN_RECORDS_MAX || task.commitWanted() && consumer.isSettled();
         }
         long nanos = clock.nowNanos() - fromNanos;
-        held.tookTurn(count, nanos);
-        held.isBusy |= stopsForCommit;
+        held.isBusy = isOver;
         held.progress.idle(count == 0, nowMs);
         task.meters().tookTurn(count, nanos - punctuatedNanos);
         meters.processed(count, nanos - punctuatedNanos);

@@ -43,6 +43,8 @@ import org.slf4j.LoggerFactory;
 /// [#open] opens the new ones; it may have to wait for another thread or the cluster, and is repeated until it is done.
 final class Tasks {
     private static final Logger LOG = LoggerFactory.getLogger(Tasks.class);
+    /// After this time, further tasks are opened or started by a later call, so that the running ones can commit.
+    private static final long SLICE_MS = 500;
 
     private final Application application;
     private final TaskConsumer consumer;
@@ -193,13 +195,22 @@ final class Tasks {
     void open() {
         TopologyPlan plan = application.planFor(active, standby);
         fetching.clear();
-        active.forEach((task, inputs) -> open(plan, task, inputs, Stage.RESTORING));
-        standby.forEach((task, inputs) -> open(plan, task, inputs, Stage.STANDBY));
+        long untilMs = nowMs() + SLICE_MS;
+        int before = held.size();
+        for (Stage stage : List.of(Stage.RESTORING, Stage.STANDBY)) {
+            (stage == Stage.STANDBY ? standby : active).forEach((task, inputs) -> {
+                if (held.size() == before || nowMs() < untilMs) open(plan, task, inputs, stage);
+            });
+        }
         show();
         List<HeldTask> fresh = held.values().stream().filter(each -> !each.isPrepared).toList();
         if (!fresh.isEmpty()) prepare(plan, fresh);
         isWaiting = held.size() < active.size() + standby.size();
         show();
+    }
+
+    private long nowMs() {
+        return application.world().clock().nowMs();
     }
 
     private void open(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs, Stage stage) {
@@ -242,7 +253,7 @@ final class Tasks {
                         failure.getMessage());
             } else if (half != null && half.corruption() != null) {
                 application.idleState().taken(id);
-                rebuilds.note(id, half.corruption(), application.world().clock().nowMs());
+                rebuilds.note(id, half.corruption(), nowMs());
             } else {
                 throw failure;
             }
@@ -361,9 +372,11 @@ final class Tasks {
     ///
     /// @param isPaused if true, only tasks without changelogs start
     void startComplete(boolean isPaused) {
+        long untilMs = nowMs() + SLICE_MS;
         for (HeldTask each : held.values()) {
             if (each.stage != Stage.RESTORING || !each.isPrepared) continue;
             if (isPaused ? each.task.changelogs().isEmpty() : restorer.isComplete(each)) start(each);
+            if (each.isRunning() && nowMs() >= untilMs) return;
         }
     }
 
@@ -518,7 +531,7 @@ final class Tasks {
 
     private void rebuild(HeldTask task) {
         close(task, false);
-        rebuilds.note(task.id, task.task.corruption(), application.world().clock().nowMs());
+        rebuilds.note(task.id, task.task.corruption(), nowMs());
     }
 
     /// Counts a failed send that the handler skipped as a dropped record, if the thread still has the task.
