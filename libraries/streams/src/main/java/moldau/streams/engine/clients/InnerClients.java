@@ -47,6 +47,8 @@ public final class InnerClients {
     /// not processed until all of them have.
     private static final String HEARTBEAT_MS = "500";
     private static final String READER_POLL_RECORDS = "10000";
+    /// A poll of large or well compressed records ends at this size. Only a plain consumer can be told so.
+    private static final long POLL_BYTES = 2 << 20;
 
     private final StreamsConfig config;
     private final RecordBuffers buffers;
@@ -184,7 +186,8 @@ public final class InnerClients {
     /// Adjusts the settings of a restore or global consumer: it polls many records at a time, and resets to the
     /// earliest offset if retention has deleted its position.
     private Given reader(Map<String, Object> settings, String prefix) {
-        if (!isGiven("max.poll.records", StreamsConfig.CONSUMER_PREFIX, prefix)) {
+        if (hasDefaultSupplier() && !hasHooks(settings)
+                && !isGiven("max.poll.records", StreamsConfig.CONSUMER_PREFIX, prefix)) {
             settings.put("max.poll.records", READER_POLL_RECORDS);
         }
         settings.put("auto.offset.reset", "earliest");
@@ -211,6 +214,7 @@ public final class InnerClients {
                 member.set(protocol.member(context, coordinator, held));
                 return member.get();
             }, counters);
+            consumer.limitPolls(POLL_BYTES);
             return new PlainTaskConsumer(consumer, registry, counters, member.get());
         });
     }
@@ -232,9 +236,15 @@ public final class InnerClients {
     }
 
     private boolean isPlain(Given its) {
-        Map<String, String> texts = its.texts();
-        return supplier.getClass() == DefaultKafkaClientSupplier.class
-                && HOOKS.stream().allMatch(each -> texts.getOrDefault(each, "").isEmpty());
+        return hasDefaultSupplier() && !hasHooks(its.texts());
+    }
+
+    private boolean hasDefaultSupplier() {
+        return supplier.getClass() == DefaultKafkaClientSupplier.class;
+    }
+
+    private static boolean hasHooks(Map<String, ?> settings) {
+        return HOOKS.stream().map(settings::get).anyMatch(each -> each != null && !each.toString().isEmpty());
     }
 
     /// Returns the `auto.offset.reset` policy, which applies to sources that have no policy of their own.

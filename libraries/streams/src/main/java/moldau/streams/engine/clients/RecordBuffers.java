@@ -16,10 +16,10 @@ record RecordBuffers(MemoryShares shares) {
     private static final long BATCH_BYTES_MIN = 16 << 10;
     /// The size of a producer's pool of reusable arrays, in batches. Each array can be twice as large as its batch.
     private static final int BATCHES_KEPT = 2 * 64;
-    /// How many fetch responses fit into a thread's input memory. Prefetched data gets half of that memory and consists
-    /// of two responses: one is consumed while the next arrives.
-    private static final int ANSWERS = 4;
-    private static final int PARTITIONS_IN_ANSWER = 8;
+    /// The main consumer and the restore consumer each get this part of a thread's input memory. The tasks' queues get
+    /// the rest.
+    private static final int CONSUMER_DIVISOR = 4;
+    private static final int PARTITION_DIVISOR = 8;
 
     void limitProducer(Map<String, Object> settings) {
         long bytes = shares.output() / InstanceMemory.boundedThreads();
@@ -35,9 +35,9 @@ record RecordBuffers(MemoryShares shares) {
     /// Lowers the fetch sizes. No limit can stall the consumer, because a broker returns the first batch of a fetch
     /// response whatever its size.
     void limitConsumer(Map<String, Object> settings) {
-        long bytes = Math.max(BATCH_BYTES, shares.input() / InstanceMemory.boundedThreads() / ANSWERS);
+        long bytes = Math.max(BATCH_BYTES, shares.input() / InstanceMemory.boundedThreads() / CONSUMER_DIVISOR);
         lower(settings, ConsumerSettings.FETCH_MAX_BYTES, bytes);
-        lower(settings, ConsumerSettings.MAX_PARTITION_FETCH_BYTES, bytes / PARTITIONS_IN_ANSWER);
+        lower(settings, ConsumerSettings.MAX_PARTITION_FETCH_BYTES, bytes / PARTITION_DIVISOR);
     }
 
     private static void lower(Map<String, Object> settings, Setting<? extends Number> setting, long bytes) {

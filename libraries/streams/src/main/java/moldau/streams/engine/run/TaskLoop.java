@@ -331,7 +331,7 @@ final class TaskLoop implements Runnable {
         work.restore(staysPaused, member.assignment().directions().coming());
         if (isAssigned && !tasks.isWaitingToRun() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
         if (!isPaused && !isResting) work.process();
-        work.regulate();
+        work.regulate(isPaused || isResting);
         work.commitInTime();
         if (followUp.isDue(clock.wallMs(), watch::haveStandbysCaughtUp) || member.haveTopicsChanged()) {
             consumer.rejoin();

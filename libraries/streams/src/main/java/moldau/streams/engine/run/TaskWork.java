@@ -263,12 +263,17 @@ final class TaskWork {
     }
 
     /// Pauses the input partitions that have too many buffered records, and resumes the others.
-    void regulate() {
+    void regulate(boolean isPaused) {
         int most = settings.get(StreamsSettings.BUFFERED_RECORDS_PER_PARTITION);
         long bufferedBytes = 0;
-        for (HeldTask each : tasks.all()) bufferedBytes += each.task.bufferedBytes();
+        long readyBytes = 0;
+        for (HeldTask each : tasks.all()) {
+            bufferedBytes += each.task.bufferedBytes();
+            if (each.isBusy || isPaused) readyBytes += each.task.bufferedBytes();
+        }
         memory.holds(tasks.uncommittedBytes(), bufferedBytes);
-        if (memory.hasEnoughInput()) most = 0;
+        // Empty queues pause only while there is enough work, because a task may be waiting for one of them.
+        if (memory.isEnoughInput(bufferedBytes)) most = memory.isEnoughInput(readyBytes) ? -1 : 0;
         for (HeldTask each : tasks.all()) {
             if (!each.isRunning()) continue;
             for (TopicPartition input : each.task.inputs()) {

@@ -48,6 +48,7 @@ final class DiskDatabase {
     private final File directory;
     private final DiskOptions options;
     private final WriteOptions writing;
+    private final WriteAheadLimit logLimit;
     private final DiskFamilies families;
     private final ColumnFamilyHandle data;
     private final ColumnFamilyHandle offsets;
@@ -95,6 +96,7 @@ final class DiskDatabase {
         this.load = new DiskRestoreBuffer(MemoryShares.of(configs));
         this.options = new DiskOptions(errors.store(), configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
+        this.logLimit = new WriteAheadLimit(() -> DiskFamilies.tableBytes(directory), System.nanoTime());
         DiskFamilies opened = null;
         try {
             opened = new DiskFamilies(directory, layout, options);
@@ -289,6 +291,8 @@ final class DiskDatabase {
             changes.fill(batch);
             db.write(writing, batch);
             if (memory() != null) memory().wrote(batch.getDataSize());
+            boolean isLogged = waitingBytesMax > 0;
+            if (isLogged && logLimit.isExceededBy(batch.getDataSize(), System.nanoTime())) families.flush(false);
         } catch (RocksDBException failed) {
             throw error("write", failed);
         }

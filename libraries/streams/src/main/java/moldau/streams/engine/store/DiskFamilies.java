@@ -160,7 +160,11 @@ final class DiskFamilies {
 
     /// Flushes the memtables of all column families to SST files.
     void flush() throws RocksDBException {
-        try (FlushOptions flushing = new FlushOptions().setWaitForFlush(true)) {
+        flush(true);
+    }
+
+    void flush(boolean waits) throws RocksDBException {
+        try (FlushOptions flushing = new FlushOptions().setWaitForFlush(waits).setAllowWriteStall(!waits)) {
             db.flush(flushing, List.copyOf(families.values()));
         }
     }

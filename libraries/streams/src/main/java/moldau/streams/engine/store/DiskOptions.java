@@ -62,6 +62,8 @@ final class DiskOptions {
         given.setMaxWriteBufferNumber(3);
         if (statistics != null) given.setStatistics(statistics);
         given.setCreateIfMissing(true);
+        // RocksDB would reserve a write buffer's worth of disk for the write-ahead log of each database, however small.
+        given.setAllowFAllocate(false);
         given.setInfoLogLevel(InfoLogLevel.ERROR_LEVEL);
         given.setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors()));
         if (shared != null) bound(tables);

@@ -32,6 +32,7 @@ final class DiskRestoreBuffer {
     private final long bytesMax;
     private List<KeyValue<byte[], byte[]>> entries = new ArrayList<>();
     private long bytes;
+    private boolean wereMany;
 
     DiskRestoreBuffer(MemoryShares shares) {
         this.bytesMax = Math.min(BYTES_MAX, shares.restoring());
@@ -46,7 +47,10 @@ final class DiskRestoreBuffer {
             bytes += ENTRY_BYTES + each.key.length + (each.value == null ? 0 : each.value.length);
         }
         long all = OpenDatabases.LOADING_BYTES.addAndGet(bytes - before);
-        return more.size() < MANY || entries.size() > ENTRIES_MAX || bytes > FILE_BYTES_MAX || all > bytesMax;
+        // One small batch may be only the end of a poll or of a fetch.
+        boolean isEnding = more.size() < MANY && !wereMany;
+        wereMany = more.size() >= MANY;
+        return isEnding || entries.size() > ENTRIES_MAX || bytes > FILE_BYTES_MAX || all > bytesMax;
     }
 
     boolean isEmpty() {

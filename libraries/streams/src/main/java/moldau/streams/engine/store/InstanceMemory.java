@@ -13,6 +13,8 @@ import moldau.streams.engine.metrics.InstanceMetrics;
 public final class InstanceMemory {
     /// The instances that have a memory limit and running threads. This list's monitor guards dividing the memory.
     private static final List<InstanceMemory> BOUNDED = new ArrayList<>();
+    /// Longer queues make a thread no faster, because its consumer reads ahead.
+    private static final long QUEUED_BYTES_MAX = 2 << 20;
 
     private final StreamsConfig config;
     private final MemoryShares shares;
@@ -56,7 +58,7 @@ public final class InstanceMemory {
             each.uncommittedBytesMax =
                     Math.min(uncommittedBytesMax(config) / threads.size(), shares.uncommitted() / sharing);
             // Task queues get half of the input memory. The other half is for the consumer's prefetched data.
-            each.waitingBytesMax = shares.input() / 2 / sharing;
+            each.waitingBytesMax = Math.min(QUEUED_BYTES_MAX, shares.input() / 2 / sharing);
         }
     }
 

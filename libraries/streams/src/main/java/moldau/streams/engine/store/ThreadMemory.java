@@ -26,10 +26,9 @@ public final class ThreadMemory {
         return uncommittedBytesMax;
     }
 
-    /// Whether the tasks' queues exceed their memory limit, so that only partitions with empty queues should be
-    /// fetched.
-    public boolean hasEnoughInput() {
-        return waitingBytes > waitingBytesMax;
+    /// Whether queued records of this size exceed the thread's limit.
+    public boolean isEnoughInput(long bytes) {
+        return bytes > waitingBytesMax;
     }
 
     /// Reports the bytes of the thread's uncommitted writes and queued input records.

@@ -17,7 +17,7 @@ import moldau.streams.processor.api.Record;
 
 /// The queue of one input partition, with its deserialized head record and its partition time.
 final class PartitionInput {
-    /// The approximate heap overhead of a record, in addition to its key and value.
+    /// The approximate heap overhead of a record or a header, in addition to its key and value.
     private static final int RECORD_BYTES = 128;
 
     final TopicPartition partition;
@@ -84,7 +84,11 @@ final class PartitionInput {
     }
 
     private static long bytes(ConsumerRecord<byte[], byte[]> raw) {
-        return (long) RECORD_BYTES + raw.serializedKeySize() + raw.serializedValueSize();
+        long bytes = (long) RECORD_BYTES + raw.serializedKeySize() + raw.serializedValueSize();
+        for (var each : raw.headers().toArray()) {
+            bytes += RECORD_BYTES + (each.value() == null ? 0 : each.value().length);
+        }
+        return bytes;
     }
 
     long bytes() {
