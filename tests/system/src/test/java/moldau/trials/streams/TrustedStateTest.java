@@ -334,27 +334,6 @@ class TrustedStateTest {
     }
 
     @Test
-    void anInstanceWithAnotherTopologySaysSo() throws Exception {
-        lab.create("before", 2);
-        lab.create("after", 2);
-        StreamsBuilder before = new StreamsBuilder();
-        before.stream("before").foreach((_, _) -> { });
-        StreamsBuilder after = new StreamsBuilder();
-        after.stream("after").foreach((_, _) -> { });
-        try (KafkaStreams old = new KafkaStreams(before.build(), lab.settings("rolled", "1"));
-                KafkaStreams young = new KafkaStreams(after.build(), lab.settings("rolled", "2"))) {
-            CompletableFuture<Object> heard = CompletableFuture.anyOf(
-                    heard(old, StreamThreadExceptionResponse.SHUTDOWN_CLIENT),
-                    heard(young, StreamThreadExceptionResponse.SHUTDOWN_CLIENT));
-            old.start();
-            Lab.untilRunning(old);
-            young.start();
-            String said = ((Throwable) heard.get(40, TimeUnit.SECONDS)).getMessage();
-            assertTrue(said.contains("run different topologies") && said.contains("[after]"), said);
-        }
-    }
-
-    @Test
     void anErrorOnTheEventLoopFailsTheInstanceWithItsCause() throws Exception {
         Properties settings = application("error", "num.stream.threads=2");
         try (KafkaStreams streams = new KafkaStreams(Tables.of("error", settings), settings)) {

@@ -30,6 +30,7 @@ final class StreamsMember implements Assignor {
     private boolean isLeaving;
     private ThreadAssignment assignment = ThreadAssignment.nothing(ThreadSubscription.VERSION, ThreadAssignment.NONE);
     private final Map<TaskId, Set<TopicPartition>> active = new TreeMap<>();
+    private Map<TaskId, Set<TopicPartition>> standby = new TreeMap<>();
     private byte unique;
     /// The plan that this thread computed as group leader, kept until it receives its own assignment.
     private Plan led;
@@ -76,6 +77,7 @@ final class StreamsMember implements Assignor {
         isInStreamsGroup = true;
         this.assignment = assignment;
         this.topics = topics;
+        this.standby = new TreeMap<>(assignment.standby());
         this.active.clear();
         this.active.putAll(active);
     }
@@ -123,6 +125,7 @@ final class StreamsMember implements Assignor {
         topics = leads ? new TopicWatch(application, led.counts()) : null;
         isAlone = leads && leader.instanceCount() == 1;
         led = null;
+        standby = new TreeMap<>(assignment.standby());
         active.clear();
         for (int index = 0; index < partitions.size(); index++) {
             active.computeIfAbsent(assignment.active().get(index), _ -> new TreeSet<>())
@@ -140,6 +143,11 @@ final class StreamsMember implements Assignor {
             return kept;
         });
         active.values().removeIf(Set::isEmpty);
+    }
+
+    void dropTasks(Set<TaskId> tasks) {
+        active.keySet().removeAll(tasks);
+        standby.keySet().removeAll(tasks);
     }
 
     /// Throws the cause of a failed assignment. The leader has the exception; other members repeat its checks.
@@ -174,6 +182,10 @@ final class StreamsMember implements Assignor {
 
     ThreadAssignment assignment() {
         return assignment;
+    }
+
+    Map<TaskId, Set<TopicPartition>> standby() {
+        return standby;
     }
 
     /// The tasks to run, with their inputs.

@@ -55,6 +55,7 @@ final class TaskLoop implements Runnable {
     private final Settings settings;
     private final Clock clock;
     private final StreamsMember member;
+    private final TopologyRollout rollout;
     private final ThreadMemory memory = new ThreadMemory(this::outputBytes);
     private final CountDownLatch ended = new CountDownLatch(1);
     private final ThreadMeters meters;
@@ -96,6 +97,7 @@ final class TaskLoop implements Runnable {
         this.outage = Outage.ofTasks(application);
         this.moves = new MoveProgress(application);
         this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
+        this.rollout = new TopologyRollout(application, member);
     }
 
     private Announcement announcement() {
@@ -183,6 +185,7 @@ final class TaskLoop implements Runnable {
             if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_REVOKED);
             member.dropInputs(partitions::contains);
+            callbacks.run(rollout::setUnknownTasksAside);
             callbacks.run(() -> releaseRevoked(partitions));
         }
 
@@ -194,6 +197,7 @@ final class TaskLoop implements Runnable {
             // New partitions stay paused until their tasks seek. The dummy position prevents an automatic offset reset.
             consumer.pause(partitions);
             for (TopicPartition each : partitions) consumer.seek(each, 0);
+            callbacks.run(rollout::setUnknownTasksAside);
             if (!callbacks.hasFailed()) callbacks.run(() -> releaseRevoked(List.of()));
             callbacks.run(TaskLoop.this::applyAssignment);
         }
@@ -215,7 +219,7 @@ final class TaskLoop implements Runnable {
             // Without their processors the tasks cannot go on, even if the group gives them back.
             throw new TaskMigratedException("What processors wrote as they closed could not be committed", failure);
         }
-        tasks.assign(member.active(), member.assignment().standby());
+        tasks.assign(member.active(), member.standby());
         for (TopicPartition each : consumer.assignment()) {
             if (tasks.reader(each) == null) consumer.pause(List.of(each));
         }
@@ -326,14 +330,18 @@ final class TaskLoop implements Runnable {
         abortIfDue();
         // Read the flag once. A concurrent resume() must not let a changelog be read before its store is checked.
         boolean staysPaused = isPaused;
-        if (tasks.isWaiting()) tasks.open();
+        if (tasks.isWaiting()) {
+            rollout.createMissingTopics();
+            tasks.open();
+        }
         tasks.followPause(staysPaused);
         work.restore(staysPaused, member.assignment().directions().coming());
         if (isAssigned && !tasks.isWaitingToRun() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
         if (!isPaused && !isResting) work.process();
         work.regulate(isPaused || isResting);
         work.commitInTime();
-        if (followUp.isDue(clock.wallMs(), watch::haveStandbysCaughtUp) || member.haveTopicsChanged()) {
+        if (followUp.isDue(clock.wallMs(), watch::haveStandbysCaughtUp) || member.haveTopicsChanged()
+                || rollout.isRebalanceDue()) {
             consumer.rejoin();
         }
         sender.takeDropped().forEach(tasks::countDropped);

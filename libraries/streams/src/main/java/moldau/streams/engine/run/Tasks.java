@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.client.Groups;
 import moldau.client.Refused;
@@ -30,7 +29,6 @@ import moldau.streams.engine.task.TaskEnvironment;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.ProcessorStateException;
-import moldau.streams.errors.TaskAssignmentException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.processor.StandbyUpdateListener.SuspendReason;
 import moldau.streams.processor.TaskId;
@@ -215,7 +213,7 @@ final class Tasks {
 
     private void open(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs, Stage stage) {
         if (held.containsKey(id)) return;
-        SubTopology sub = subTopology(plan, id, stage == Stage.STANDBY ? Set.of() : inputs);
+        SubTopology sub = plan.subTopology(id.subtopology());
         if (!application.directory().lock(id, this)) return;
         Set<String> changelogs = new HashSet<>();
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
@@ -264,18 +262,6 @@ final class Tasks {
         application.idleState().taken(id);
     }
 
-    /// @throws TaskAssignmentException if the task does not match this instance's topology
-    private SubTopology subTopology(TopologyPlan plan, TaskId id, Set<TopicPartition> inputs) {
-        SubTopology sub =
-                plan.subTopologies().stream().filter(each -> each.id() == id.subtopology()).findAny().orElse(null);
-        if (sub != null && inputs.stream().allMatch(each -> sub.sourceTopics().contains(each.topic()))) return sub;
-        throw new TaskAssignmentException("The group assigned task " + id + (inputs.isEmpty() ? "" : " with " + inputs)
-                + ", but the topology of this instance " + (sub == null ? "has no sub-topology " + id.subtopology()
-                        : "reads " + new TreeSet<>(sub.sourceTopics()) + " in that task")
-                + ". The instances of " + application.id() + " run different topologies. Stop all instances before"
-                + " you start the new topology, or give it another application.id.");
-    }
-
     /// Returns a task's changelog partitions by store name.
     private static Map<String, TopicPartition> changelogs(SubTopology sub, TaskId id, Set<TopicPartition> inputs) {
         Map<String, TopicPartition> all = new HashMap<>();
@@ -291,7 +277,7 @@ final class Tasks {
                 application.committed(fresh.stream().flatMap(each -> each.task.inputs().stream()).toList());
         for (HeldTask each : fresh) {
             if (each.stage != Stage.RESTORING) continue;
-            each.task.updateSources(subTopology(plan, each.id, each.task.inputs()));
+            each.task.updateSources(plan.subTopology(each.id.subtopology()));
             Map<TopicPartition, OffsetAndMetadata> resumed = inputStart.seek(plan, each.task.inputs(), committed);
             each.task.resume(resumed);
             resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));
