@@ -18,6 +18,8 @@ final class ChangelogRestore {
     long next;
     long end;
     long count;
+    /// The part of that count which [TombstoneWatch] has been told of.
+    long watchedCount;
 
     ChangelogRestore(HeldTask held, StreamTask.ChangelogState log, long next, long end) {
         this.held = held;

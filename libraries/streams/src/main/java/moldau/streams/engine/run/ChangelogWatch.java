@@ -32,6 +32,7 @@ final class ChangelogWatch {
     /// The check that is under way; null if there is none.
     private CompletableFuture<List<Finding>> check;
     private long dueMs;
+    private long begunWallMs;
     /// A lasting failure would otherwise be logged with every check.
     private volatile boolean hasWarned;
 
@@ -48,6 +49,7 @@ final class ChangelogWatch {
     /// blocks.
     void tick(Collection<HeldTask> tasks) {
         long nowMs = application.world().clock().nowMs();
+        if (nowMs >= dueMs) age(tasks);
         if (check == null && nowMs >= dueMs) begin(tasks);
         if (check == null || !check.isDone()) return;
         dueMs = nowMs + EVERY_MS;
@@ -57,16 +59,25 @@ final class ChangelogWatch {
     /// Confirms the final changelog offsets of tasks that are about to stop, so that a later truncation of their last
     /// records is detected too.
     void beforeStop(Collection<HeldTask> tasks) {
+        age(tasks);
         begin(tasks);
         check.completeOnTimeout(List.of(), LAST_CHECK_MS, TimeUnit.MILLISECONDS);
         finish(tasks);
     }
 
+    private void age(Collection<HeldTask> tasks) {
+        for (HeldTask each : tasks) if (each.isRunning()) each.age.runs(application.world().clock().wallMs());
+    }
+
     private void begin(Collection<HeldTask> tasks) {
+        begunWallMs = application.world().clock().wallMs();
         List<Watched> watched = new ArrayList<>();
         for (HeldTask held : tasks) {
             if (!held.isRunning() || held.task.failure() != null) continue;
-            for (ChangelogState log : StateChecks.filled(held)) {
+            List<ChangelogState> filled = StateChecks.filled(held);
+            // Empty stores have no keys that could be outdated.
+            if (filled.isEmpty()) held.age.owned(begunWallMs);
+            for (ChangelogState log : filled) {
                 watched.add(new Watched(held, log, held.epochs.upTo(log.changelog(), log.lastOffset()).epoch()));
             }
         }
@@ -109,6 +120,7 @@ final class ChangelogWatch {
             HeldTask held = each.of.held;
             TopicPartition changelog = each.of.log.changelog();
             if (!tasks.contains(held) || !held.isRunning()) continue;
+            held.age.inContact(begunWallMs);
             if (!each.hasLostRecords) {
                 reported.remove(changelog);
                 held.epochs.confirm(changelog, each.mark);

@@ -59,12 +59,14 @@ final class GlobalStores implements Runnable {
     private final Set<String> tables = new HashSet<>();
     /// The last offset of each partition that its store has.
     private final Map<TopicPartition, Long> applied = new HashMap<>();
+    private final OutdatedGlobals outdated;
     private volatile Thread thread;
     private volatile Map<String, StateStore> stores = Map.of();
     private volatile boolean isEnding;
     private volatile TaskConsumer consumer;
     private StreamTask task;
     private ChangelogEpochs epochs;
+    private StoreAge age;
     /// Whether the stores have records that their topics have lost.
     private boolean areAheadOfLogs;
     /// How long the stores' directory had been unused at startup; 0 once that age has been checked.
@@ -75,6 +77,7 @@ final class GlobalStores implements Runnable {
         this.application = application;
         this.plan = plan;
         this.failed = failed;
+        this.outdated = new OutdatedGlobals(application, inputs, tables);
     }
 
     /// Starts the global thread, and waits until the stores reach the current end offsets or the instance shuts down.
@@ -111,7 +114,7 @@ final class GlobalStores implements Runnable {
     @Override
     public void run() {
         Throwable failure = null;
-        try (TaskConsumer reader = application.clients().globalConsumer(application.clientId())) {
+        try (TaskConsumer reader = application.clients().globalConsumer(application.clientId()); outdated) {
             consumer = reader;
             findInputs();
             if (!isEnding) restore(reader);
@@ -192,6 +195,7 @@ final class GlobalStores implements Runnable {
     private String objection(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
             Map<String, String> ids, Map<TopicPartition, Integer> currentEpochs) {
         if (ChangelogIds.differ(application.directory().global(), ids)) return "a topic was deleted and created again";
+        if (outdated.areMarked()) return "they may have missed tombstones";
         TombstoneRetention retention = new TombstoneRetention(application.admin(), inputs.keySet());
         for (TopicPartition input : applied.keySet()) {
             long next = applied.get(input) + 1;
@@ -212,7 +216,7 @@ final class GlobalStores implements Runnable {
         Path directory = application.directory().global();
         long nowMs = application.world().clock().wallMs();
         OpenedStores opened = new OpenedStores(directory, plan.globals(), application.id());
-        StoreAge age = opened.check(nowMs);
+        age = opened.check(nowMs);
         unusedMs = age.uncheckedMs(nowMs);
         open();
         Map<TopicPartition, Long> starts =
@@ -228,6 +232,7 @@ final class GlobalStores implements Runnable {
         if (objection != null) {
             LOG.warn("The global stores are restored from the beginning of their topics: {}", objection);
             task.closeAndWipe();
+            outdated.mark(false);
             open();
         }
         unusedMs = 0;
@@ -242,6 +247,9 @@ final class GlobalStores implements Runnable {
             long next = applied.containsKey(input) ? applied.get(input) + 1 : starts.get(input);
             if (applied.containsKey(input)) reader.seek(input, epochs.position(input, next));
             else reader.seek(input, next);
+            boolean isEmpty = !applied.containsKey(input);
+            boolean isBehind = !isEmpty && next < ends.get(input);
+            outdated.watch(input, new ReaderAge(next, isBehind ? age.currentMs(nowMs) : nowMs, isEmpty));
             counts.put(input, 0L);
             listener.onRestoreStart(input, store, next, ends.get(input));
         });
@@ -273,6 +281,7 @@ final class GlobalStores implements Runnable {
         long checkpointAtMs = 0;
         while (!isEnding) {
             read(reader);
+            if (outdated.isSweeping()) outdated.sweep(reader, stores, this::checkpoint);
             // Tasks are reading the stores, so a corrupt one cannot be replaced now. It is deleted as it is closed.
             if (task.corruption() != null) throw task.corruption();
             long nowMs = application.world().clock().nowMs();
@@ -283,7 +292,7 @@ final class GlobalStores implements Runnable {
     }
 
     private List<PolledRecords> read(TaskConsumer reader) {
-        List<PolledRecords> came = reader.poll(POLL);
+        List<PolledRecords> came = reader.poll(outdated.isSweeping() && filled.isDone() ? Duration.ZERO : POLL);
         application.metrics().tick(application.world().clock().nowMs());
         long nowMs = application.hooks().wallMs().getAsLong();
         for (PolledRecords each : came) {
@@ -299,6 +308,7 @@ final class GlobalStores implements Runnable {
             apply(each, nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
         }
+        outdated.read(reader, came, age);
         if (!came.isEmpty()) task.files().forEach(this::commit);
         return came;
     }

@@ -27,6 +27,8 @@ final class HeldTask {
     boolean isPrepared;
     /// Whether the stores contain records that their changelogs have lost. The task never runs with such stores.
     boolean isAheadOfLog;
+    /// Whether a store may have missed tombstones, and has been marked for deletion. The task never runs with it.
+    boolean isOutdated;
     /// The input partitions that are paused because enough of their records are buffered.
     final Set<TopicPartition> full = new HashSet<>();
     /// Whether the task's last time slice ended while it may have had more records to process.

@@ -111,9 +111,12 @@ final class StateChecks {
     }
 
     private static void distrust(HeldTask held, ChangelogState log, String objection) {
-        LOG.warn("Store {} of task {} is restored from the beginning of {}: {}", log.store(), held.id, log.changelog(),
-                objection);
-        held.task.distrust(log.store());
+        distrust(held, log.store(), log.changelog(), objection);
+    }
+
+    static void distrust(HeldTask held, String store, TopicPartition changelog, String objection) {
+        LOG.warn("Store {} of task {} is restored from the beginning of {}: {}", store, held.id, changelog, objection);
+        held.task.distrust(store);
     }
 
     private static Set<TopicPartition> filled(List<HeldTask> tasks) {

@@ -11,8 +11,8 @@ import moldau.client.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks how long a task's stores have not followed their changelogs, because they were closed or paused. That age is
-/// compared with [TombstoneRetention] before restoration resumes.
+/// Tracks how long a task's stores have not followed their changelogs, because they were closed, paused or cut off.
+/// That age is compared with [TombstoneRetention] before restoration resumes.
 ///
 /// Opening and closing a store changes the times of its files. So until the stores have caught up, the time is also in
 /// the name of an empty file, `<task>/moldau-behind-since-<ms>`, where the next owner of the directory finds it.
@@ -20,6 +20,12 @@ final class StoreAge {
     private static final Logger LOG = LoggerFactory.getLogger(StoreAge.class);
     private static final String PREFIX = "moldau-behind-since-";
     static final long CURRENT = Long.MAX_VALUE;
+    /// Open stores are confirmed every few seconds, and count as current for this long afterwards.
+    static final long SLACK_MS = 8_000;
+    /// The note of stores that stay behind is moved forward in steps of this size.
+    private static final long NOTE_STEP_MS = 60_000;
+    /// A thread that reaches the brokers again learns within this time whether its tasks have gone to others.
+    private static final long SETTLING_MS = 60_000;
 
     private final Path directory;
     /// The offsets up to which the stores have to read before they count as current.
@@ -27,6 +33,9 @@ final class StoreAge {
     /// The wall-clock time at which the stores were last up to date, or [#CURRENT].
     private long sinceMs;
     private boolean isChecked;
+    /// When a running task last reached the brokers, and since when it has done so without a break.
+    private long contactMs;
+    private long inContactSinceMs;
 
     /// Must be called before the stores are opened.
     ///
@@ -75,6 +84,43 @@ final class StoreAge {
         note(directory, sinceMs);
     }
 
+    /// The time at which the stores were last up to date.
+    long currentMs(long nowMs) {
+        return Math.min(sinceMs, nowMs);
+    }
+
+    /// Records when stores that are reading their changelogs last had all of them.
+    void follows(long currentMs, long nowMs) {
+        if (!isChecked) return;
+        if (nowMs - currentMs <= SLACK_MS) {
+            if (ends.isEmpty()) caughtUp();
+        } else if (currentMs < sinceMs || currentMs - sinceMs > NOTE_STEP_MS) {
+            List<File> former = notes(directory);
+            sinceMs = currentMs;
+            note(directory, sinceMs);
+            former.stream().filter(each -> !each.getName().equals(PREFIX + sinceMs)).forEach(StoreAge::delete);
+        }
+    }
+
+    /// Records that the task has started or committed, so that nobody else can have written to its changelogs.
+    void owned(long nowMs) {
+        contactMs = nowMs;
+        caughtUp();
+    }
+
+    /// Records that a running task has reached the brokers.
+    void inContact(long atMs) {
+        if (atMs - contactMs > SLACK_MS) inContactSinceMs = atMs;
+        runs(atMs);
+        contactMs = Math.max(contactMs, atMs);
+        if (atMs - inContactSinceMs > SETTLING_MS) caughtUp();
+    }
+
+    /// Lets the stores of a running task age if it is cut off, because the group may have given it to another instance.
+    void runs(long nowMs) {
+        if (sinceMs == CURRENT) follows(contactMs, nowMs);
+    }
+
     /// Whether restoration may continue without checking the stores' age again.
     boolean isChecked() {
         return isChecked;
@@ -113,8 +159,10 @@ final class StoreAge {
     }
 
     private static void deleteNotes(Path directory) {
-        for (File each : notes(directory)) {
-            if (!each.delete()) LOG.warn("{} could not be deleted, so the state will seem older than it is", each);
-        }
+        notes(directory).forEach(StoreAge::delete);
+    }
+
+    private static void delete(File note) {
+        if (!note.delete()) LOG.warn("{} could not be deleted, so the state will seem older than it is", note);
     }
 }

@@ -3,6 +3,7 @@ package moldau.streams.engine.run;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,7 @@ final class StoreRestorer implements AutoCloseable {
     /// A custom store may be slow, so it gets its records in pieces. What is left after this time is fetched again,
     /// because the thread's running tasks have to commit.
     private static final long STEP_MS = 1_000;
-    private static final int PIECE_RECORDS = 100;
+    private static final int PIECE_RECORDS = 500;
 
     private final Application application;
     private final TaskConsumer consumer;
@@ -47,6 +48,7 @@ final class StoreRestorer implements AutoCloseable {
     private final StateRestoreListener listener;
     private final StandbyUpdateListener standbyListener;
     private final RestoreProgress progress;
+    private final TombstoneWatch tombstones;
     private final ThreadMeters meters;
     private final long lagAcceptable;
     private final Map<TopicPartition, ChangelogRestore> replays = new TreeMap<>();
@@ -61,6 +63,7 @@ final class StoreRestorer implements AutoCloseable {
         this.application = application;
         this.consumer = consumer;
         this.thread = thread;
+        this.tombstones = new TombstoneWatch(application);
         this.lagAcceptable = application.config().settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
         this.listener = application.hooks().restoreListener();
         this.standbyListener = application.hooks().standbyListener();
@@ -104,6 +107,11 @@ final class StoreRestorer implements AutoCloseable {
             ChangelogRestore before = replays.put(changelog, new ChangelogRestore(held, log, next, end));
             assert before == null : changelog + " is read for two stores";
             applied.put(changelog, next);
+            long nowMs = application.world().clock().wallMs();
+            // The last offset may be a transaction's marker.
+            boolean isBehind = log.lastOffset() >= 0 && next + 1 < Math.min(end, ends.get(changelog));
+            tombstones.watch(changelog,
+                    new ReaderAge(next, isBehind ? held.age.currentMs(nowMs) : nowMs, log.lastOffset() < 0));
         });
         consumer.assign(replays.keySet());
         consumer.resume(logs.keySet());
@@ -229,7 +237,8 @@ final class StoreRestorer implements AutoCloseable {
 
     /// Whether all stores of an active task are fully restored.
     boolean isComplete(HeldTask held) {
-        return !held.isAheadOfLog && of(held).stream().allMatch(ChangelogRestore::isDone);
+        return !held.isAheadOfLog && !held.isOutdated
+                && of(held).stream().allMatch(each -> each.isDone() && !tombstones.isInDoubt(each.changelog));
     }
 
     /// Polls the changelogs once and applies the records.
@@ -254,14 +263,30 @@ final class StoreRestorer implements AutoCloseable {
             if (isEndless && consumer.lag(each.changelog) < 0) continue;
             long position = consumer.position(each.changelog);
             each.held.isAheadOfLog |= position < each.next;
-            each.held.age.read(each.changelog, position);
+            tombstones.read(each.changelog, position, each.count - each.watchedCount);
+            each.watchedCount = each.count;
+            if (!tombstones.isInDoubt(each.changelog)) each.held.age.read(each.changelog, position);
             // Use the consumer's position, because trailing offsets such as transaction markers yield no records.
             if (!isEndless) each.next = Math.max(each.next, Math.min(each.end, position));
+        }
+        noteAges(replays.values());
+        for (TopicPartition each : tombstones.takeOutdated()) {
+            ChangelogRestore replay = replays.get(each);
+            replay.held.isOutdated = true;
+            StateChecks.distrust(replay.held, replay.store, each, "it was behind for longer than delete.retention.ms,"
+                    + " so compaction may have removed tombstones that it has not seen");
         }
         progress.told(replays.values());
         return !came.isEmpty();
     }
 
+    /// Gives each task the age of its oldest store, which counts when the task is next opened.
+    private void noteAges(Collection<ChangelogRestore> restores) {
+        Map<HeldTask, Long> oldest = new HashMap<>();
+        for (ChangelogRestore each : restores) oldest.merge(each.held, tombstones.currentMs(each.changelog), Math::min);
+        long nowMs = application.world().clock().wallMs();
+        oldest.forEach((held, currentMs) -> held.age.follows(currentMs, nowMs));
+    }
     private void apply(ChangelogRestore replay, List<ConsumerRecord<byte[], byte[]>> records, long untilMs) {
         // The consumer rewinds after a log truncation. The lost records cannot be removed from the store.
         replay.held.isAheadOfLog |= records.getFirst().offset() < replay.next;
@@ -320,7 +345,11 @@ final class StoreRestorer implements AutoCloseable {
     void leave(HeldTask held, StandbyUpdateListener.SuspendReason reason) {
         List<ChangelogRestore> its = of(held);
         if (its.isEmpty()) return;
-        for (ChangelogRestore each : its) replays.remove(each.changelog);
+        noteAges(its);
+        for (ChangelogRestore each : its) {
+            replays.remove(each.changelog);
+            tombstones.forget(each.changelog);
+        }
         try {
             for (ChangelogRestore each : its) {
                 if (each.isStandby) {

@@ -72,6 +72,7 @@ final class TaskCommitter {
         for (HeldTask each : due) {
             each.task.logged(logged);
             each.task.committed();
+            if (!offsets.isEmpty()) each.age.owned(clock.wallMs());
             checkpoint(each);
         }
         logged.clear();

@@ -155,7 +155,7 @@ final class TaskWork {
             tasks.startComplete(false);
             restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
             readOn(coming, nowMs);
-            tasks.wipeThoseAheadOfLogs();
+            tasks.wipeThoseAtOddsWithLogs();
             if (restorer.hasCaughtUp()) {
                 tasks.standbysCaughtUp();
                 watch.standbysCaughtUp();

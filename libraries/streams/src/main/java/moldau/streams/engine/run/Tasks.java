@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.client.Groups;
 import moldau.client.Refused;
@@ -372,7 +373,7 @@ final class Tasks {
         restorer.leave(task, SuspendReason.PROMOTED);
         // Checkpoint now, so that the restoration need not be repeated if the task is later closed dirty.
         task.task.checkpoint();
-        task.age.caughtUp();
+        task.age.owned(application.world().clock().wallMs());
         application.snapshots().caughtUp(task.id);
         // From here on the stores may hold uncommitted data, because processors can write to them in init().
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
@@ -471,8 +472,10 @@ final class Tasks {
         close(task, false);
     }
 
-    /// Rebuilds the tasks whose changelogs were truncated while being read. Running tasks are not affected.
-    void wipeThoseAheadOfLogs() {
+    /// Rebuilds the stores whose changelogs were truncated or compacted under them. Running tasks are not affected.
+    void wipeThoseAtOddsWithLogs() {
+        reopen(held.values().stream().filter(each -> each.isOutdated && !each.isAheadOfLog).map(each -> each.id)
+                .collect(Collectors.toSet()));
         for (HeldTask each : held.values().stream().filter(it -> it.isAheadOfLog).toList()) {
             LOG.warn("The state of task {} has records that its changelog has lost, and is rebuilt", each.id);
             wipeLoggedStores(each);
