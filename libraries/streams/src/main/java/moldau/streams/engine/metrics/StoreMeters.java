@@ -137,7 +137,7 @@ public final class StoreMeters implements AutoCloseable {
     /// Registers the metrics of a suppression buffer, at level `DEBUG`.
     public void isBuffer() {
         if (!isDebug) return;
-        MetricGroup group = group(GROUP, "in-memory-suppress-state-id", store);
+        MetricGroup group = group(GROUP, "in-memory-suppression-state-id", store);
         bufferCount = new RecentValues(metrics).showIn(group, "suppression-buffer-count", "records held back");
         bufferBytes = new RecentValues(metrics).showIn(group, "suppression-buffer-size", "bytes held back");
     }

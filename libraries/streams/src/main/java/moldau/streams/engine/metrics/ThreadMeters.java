@@ -12,6 +12,7 @@ public final class ThreadMeters implements AutoCloseable {
 
     private final MetricGroup group;
     private final MetricGroup filling;
+    private final MetricGroup ofProcess;
     private final RecentValues pollMs;
     private final RecentValues polledRecords;
     private final RecentValues processMs;
@@ -23,7 +24,7 @@ public final class ThreadMeters implements AutoCloseable {
     private long tasksCreated;
     private long tasksClosed;
 
-    public ThreadMeters(InstanceMetrics metrics, String thread, Supplier<Enum<?>> state) {
+    public ThreadMeters(InstanceMetrics metrics, String thread, String processId, Supplier<Enum<?>> state) {
         long startedAtMs = System.currentTimeMillis();
         long startedNanos = System.nanoTime();
         DoubleSupplier ageMs = () -> (System.nanoTime() - startedNanos) / NANOS_A_MS;
@@ -44,7 +45,8 @@ public final class ThreadMeters implements AutoCloseable {
                 .gauge("blocked-time-ns-total", "Nanoseconds spent in polls and commits.",
                         () -> (pollMs.sum() + commitMs.sum()) * NANOS_A_MS + restoreWaitNanos)
                 .value("thread-start-time", "When the thread was started.", () -> startedAtMs)
-                .value("state", "The state of the thread.", () -> state.get().name())
+                .value("state", "The state of the thread.", () -> state.get().name());
+        ofProcess = metrics.group("stream-thread-metrics", "process-id", processId, InstanceMetrics.THREAD_TAG, thread)
                 .value("thread-state", "The state of the thread, as a number.", () -> state.get().ordinal());
     }
 
@@ -112,5 +114,6 @@ public final class ThreadMeters implements AutoCloseable {
     public void close() {
         group.remove();
         filling.remove();
+        ofProcess.remove();
     }
 }

@@ -75,6 +75,7 @@ public final class Engine {
     private final String clientId;
     private final Lifecycle lifecycle;
     private final InstanceMetrics metrics;
+    private final Runnable removeUnstartedMetrics;
     private final InstanceMemory memory;
     private final LongAdder failedThreads = new LongAdder();
     private final int threadCount;
@@ -131,6 +132,7 @@ public final class Engine {
         this.lifecycle = new Lifecycle("stream-client [" + clientId + "]");
         this.metrics = new InstanceMetrics(clientId, config.originals());
         InstanceOverview.show(metrics, clientId, id, topology, lifecycle::state, this::aliveThreads, failedThreads);
+        this.removeUnstartedMetrics = InstanceOverview.showOfProcess(metrics, clientId, id, "", lifecycle::state);
         this.memory = new InstanceMemory(config);
         memory.show(metrics, clientId);
     }
@@ -222,6 +224,9 @@ public final class Engine {
             directory.close();
             throw failure;
         }
+        removeUnstartedMetrics.run();
+        InstanceOverview.showOfProcess(
+                metrics, clientId, application.id(), directory.processId().toString(), lifecycle::state);
         overview = new InstanceOverview(clientId, application);
         queries = new InstanceQueries(application::lastPlan, application.hosts(),
                 application.globals()::stores, () -> application.ownTasks().complete(shown()), application::counts,

@@ -13,7 +13,9 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.utils.AppInfoParser;
+import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.KafkaStreams;
 import moldau.streams.LagInfo;
 import moldau.streams.TaskMetadata;
@@ -95,9 +97,23 @@ final class InstanceOverview {
                 .value("application-id", "The setting application.id.", () -> applicationId)
                 .value("topology-description", "What Topology.describe() says.", () -> description)
                 .value("state", "The state of the instance.", () -> state.get().name())
-                .value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal())
-                .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id)
                 .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
-                .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);
+                // Micrometer tells a counter by this class, where the name does not.
+                .add("failed-stream-threads", "Threads that have failed.", CumulativeSum.over(failedThreads::sum));
+    }
+
+    /// Adds the metrics that Kafka Streams tags with the process id.
+    ///
+    /// @param processId empty until the state directory has been opened
+    /// @return removes them again
+    static Runnable showOfProcess(InstanceMetrics metrics, String clientId, String applicationId, String processId,
+            Supplier<KafkaStreams.State> state) {
+        MetricGroup ofState = metrics
+                .group("stream-metrics", "process-id", processId, "application-id", applicationId, "client-id",
+                        clientId)
+                .value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal());
+        MetricGroup ofLevel = metrics.group("stream-metrics", "process-id", processId, "client-id", clientId)
+                .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id);
+        return () -> List.of(ofState, ofLevel).forEach(MetricGroup::remove);
     }
 }

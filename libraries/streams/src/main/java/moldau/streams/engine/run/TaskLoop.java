@@ -89,7 +89,8 @@ final class TaskLoop implements Runnable {
         this.number = number;
         this.settings = application.config().settings();
         this.clock = application.world().clock();
-        this.meters = new ThreadMeters(application.metrics(), name, () -> watch.stateOf(this));
+        this.meters = new ThreadMeters(application.metrics(), name, application.directory().processId().toString(),
+                () -> watch.stateOf(this));
         this.summary =
                 new ThreadSummary(name, meters, settings.get(StreamsSettings.LOG_SUMMARY_INTERVAL_MS), clock.nowMs());
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),

@@ -462,6 +462,11 @@ final class DiskDatabase {
         return options.memory();
     }
 
+    /// As [DiskOptions#blockCache].
+    Object blockCache() {
+        return options.blockCache();
+    }
+
     long memtableBytes() {
         return unlessClosing(() -> db.getAggregatedLongProperty("rocksdb.size-all-mem-tables"));
     }

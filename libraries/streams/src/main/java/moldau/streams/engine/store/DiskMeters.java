@@ -2,7 +2,9 @@ package moldau.streams.engine.store;
 
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -38,10 +40,7 @@ final class DiskMeters {
         MetricGroup group = meters.group().orElse(null);
         if (group == null) return;
         for (String each : SUMMED) show(group, each, () -> property(each).sum());
-        boolean sharesCache = MemoryShares.of(context.appConfigs()).isBounded();
-        for (String each : OF_CACHE) {
-            show(group, each, () -> sharesCache ? property(each).max().orElse(0) : property(each).sum());
-        }
+        for (String each : OF_CACHE) show(group, each, () -> sumOverCaches(each));
         if (!meters.isDebug()) return;
         statistics = new Statistics();
         meters.onClose(this::free);
@@ -59,6 +58,15 @@ final class DiskMeters {
 
     private LongStream property(String name) {
         return bases.get().stream().mapToLong(each -> each.property("rocksdb." + name));
+    }
+
+    /// A cache that several segments share counts once.
+    private long sumOverCaches(String name) {
+        Map<Object, Long> byCache = new IdentityHashMap<>();
+        for (DiskDatabase each : bases.get()) {
+            byCache.merge(each.blockCache(), each.property("rocksdb." + name), Math::max);
+        }
+        return byCache.values().stream().mapToLong(Long::longValue).sum();
     }
 
     private void showStatistics(MetricGroup group) {

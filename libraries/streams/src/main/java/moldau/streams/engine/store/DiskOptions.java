@@ -39,19 +39,31 @@ final class DiskOptions {
     private final DiskMemory shared;
     /// This database's own block cache. Null if the process has a shared one.
     private final org.rocksdb.Cache ownBlocks;
+    private final TableOptions tables = new TableOptions();
     private final BloomFilter bloom = new BloomFilter(BLOOM_BITS, false);
     private final RocksDBConfigSetter setter;
     private final DBOptions database;
     private final ColumnFamilyOptions family;
     private final ColumnFamilyOptions smallFamily;
 
+    /// RocksDB's class does not tell which cache a config setter has given it.
+    private static final class TableOptions extends BlockBasedTableConfig {
+
+        private org.rocksdb.Cache blocks;
+
+        @Override
+        public BlockBasedTableConfig setBlockCache(org.rocksdb.Cache cache) {
+            blocks = cache;
+            return super.setBlockCache(cache);
+        }
+    }
+
     /// @param statistics null for none
     DiskOptions(String store, Map<String, Object> configs, Statistics statistics) {
         this.store = store;
         shared = DiskMemory.join(MemoryShares.of(configs));
         ownBlocks = shared == null ? new LRUCache(BLOCK_CACHE_BYTES) : null;
-        BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(shared == null ? ownBlocks : shared.blocks())
+        tables.setBlockCache(shared == null ? ownBlocks : shared.blocks())
                 .setBlockSize(BLOCK_BYTES).setFormatVersion(6).setFilterPolicy(bloom);
         given.setWriteBufferSize(WRITE_BUFFER_BYTES);
         // Many lookups miss, such as the first of each new window. A memtable Bloom filter answers them without a
@@ -66,7 +78,7 @@ final class DiskOptions {
         given.setAllowFAllocate(false);
         given.setInfoLogLevel(InfoLogLevel.ERROR_LEVEL);
         given.setMaxBackgroundJobs(Math.max(2, Runtime.getRuntime().availableProcessors()));
-        if (shared != null) bound(tables);
+        if (shared != null) bound();
         given.setTableFormatConfig(tables);
         try {
             setter = setter(configs);
@@ -90,7 +102,7 @@ final class DiskOptions {
 
     /// Moves all memory that grows with the data into the shared cache. Indexes and filters are partitioned, because
     /// those of whole files would evict each other.
-    private void bound(BlockBasedTableConfig tables) {
+    private void bound() {
         tables.setCacheIndexAndFilterBlocks(true).setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setIndexType(IndexType.kTwoLevelIndexSearch).setPartitionFilters(true)
                 .setPinTopLevelIndexAndFilter(true);
@@ -105,6 +117,11 @@ final class DiskOptions {
     /// Returns the process-wide RocksDB memory, or null if no memory limit is set.
     DiskMemory memory() {
         return shared;
+    }
+
+    /// Returns an object that is the same for all databases that are known to share their block cache.
+    Object blockCache() {
+        return tables.blocks == null ? this : tables.blocks;
     }
 
     long ownBlockBytes() {

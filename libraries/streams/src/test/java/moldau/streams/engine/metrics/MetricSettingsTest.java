@@ -11,7 +11,7 @@ class MetricSettingsTest {
     @Test
     void aSummaryCountsWhatHappenedSinceTheLastOne() {
         try (InstanceMetrics metrics = InstanceMetrics.unreported(Map.of());
-                ThreadMeters meters = new ThreadMeters(metrics, "t", () -> Thread.State.NEW)) {
+                ThreadMeters meters = new ThreadMeters(metrics, "t", "p", () -> Thread.State.NEW)) {
             ThreadSummary summary = new ThreadSummary("t", meters, 100, 0);
             meters.processed(7, 1);
             meters.committed(1);
