@@ -9,6 +9,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>com.datadoghq</groupId><artifactId>dd-java-agent</artifactId><version>1.68.1</version>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.opentelemetry.javaagent</groupId><artifactId>opentelemetry-javaagent</artifactId><version>2.34.0</version>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

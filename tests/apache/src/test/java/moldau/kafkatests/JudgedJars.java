@@ -39,7 +39,7 @@ final class JudgedJars {
             + "common/utils/(Utils|AbstractIterator|ByteUtils|LogContext|ThreadUtils)"
             + "|common/network/(ChannelBuilder|Selectable)|common/config/internals/BrokerSecurityConfigs"
             + "|clients/(KafkaClient|NetworkClient|consumer/internals/AutoOffsetResetStrategy.*)"
-            + "|streams/processor/internals/(StreamThread.*|.*Assignor)"
+            + "|streams/processor/internals/(StreamThread.*|.*Assignor|ProcessorNode|ProcessorRecordContext)"
             + "|streams/processor/internals/(PartitionGroup|StampedRecord|StreamTask))\\.class");
 
     private JudgedJars() {}

@@ -29,7 +29,7 @@ final class ProducerTransactions {
     private static final ClassDesc MANAGER =
             ClassDesc.of("org.apache.kafka.clients.producer.internals.TransactionManager");
     private static final String FIELD = "transactionManager";
-    /// Flink calls `wakeup` on this field's value, so it holds the same object.
+    private static final ClassDesc SENDER_TYPE = ClassDesc.of("org.apache.kafka.clients.producer.internals.Sender");
     private static final String SENDER = "sender";
 
     private ProducerTransactions() {}
@@ -38,7 +38,7 @@ final class ProducerTransactions {
         if (!name.equals(NAME)) return classFile;
         byte[] changed = ClassFile.of().transformClass(ClassFile.of().parse(classFile), ClassTransform.endHandler(
                 type -> type.withField(FIELD, MANAGER, ACC_PRIVATE | ACC_FINAL)
-                        .withField(SENDER, MANAGER, ACC_PRIVATE | ACC_FINAL)));
+                        .withField(SENDER, SENDER_TYPE, ACC_PRIVATE | ACC_FINAL)));
         changed = in(changed, INIT_NAME, (code, element) -> {
             code.with(element);
             if (element instanceof FieldInstruction field && field.opcode() == Opcode.PUTFIELD
@@ -77,7 +77,8 @@ final class ProducerTransactions {
                 .aload(self).invokevirtual(CD_Object, "getClass", MethodTypeDesc.of(CD_Class))
                 .invokespecial(MANAGER, INIT_NAME, MethodTypeDesc.of(CD_void, ENGINE, CD_Class))
                 .putfield(PRODUCER, FIELD, MANAGER)
-                .aload(self).aload(self).getfield(PRODUCER, FIELD, MANAGER).putfield(PRODUCER, SENDER, MANAGER);
+                .aload(self).new_(SENDER_TYPE).dup().invokespecial(SENDER_TYPE, INIT_NAME, MTD_void)
+                .putfield(PRODUCER, SENDER, SENDER_TYPE);
     }
 
     private static void call(CodeBuilder code, String method) {

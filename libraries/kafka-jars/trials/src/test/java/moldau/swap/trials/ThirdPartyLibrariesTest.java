@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -83,6 +86,32 @@ class ThirdPartyLibrariesTest {
     }
 
     @Test
+    void datadogsAgentTracesFromAProducerThroughStreamsToAConsumer() throws Exception {
+        try (Server server = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true"));
+                var deaf = new Socket()) {
+            // The agent writes its traces to the log, and all else that it could send goes to a port of this test.
+            deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+            ProcessBuilder program = Said.onOurJars(List.of(), List.of(
+                    "-javaagent:" + jars("dd-java-agent").getFirst(), "-Ddd.writer.type=LoggingWriter",
+                    "-Ddd.trace.agent.url=http://127.0.0.1:" + deaf.getLocalPort(), "-Ddd.agent.host=127.0.0.1",
+                    "-Ddd.dogstatsd.port=" + deaf.getLocalPort(), "-Ddd.instrumentation.telemetry.enabled=false",
+                    "-Ddd.remote_config.enabled=false", "-Ddd.remote_configuration.enabled=false",
+                    "-Ddd.jmxfetch.enabled=false", "-Ddd.trace.health.metrics.enabled=false",
+                    "-Ddd.crashtracking.enabled=false", "-Ddd.appsec.enabled=false",
+                    "-Ddd.integrations.enabled=false", "-Ddd.integration.kafka.enabled=true",
+                    TracedProgram.class.getName(), server.bootstrapServers(), folder.resolve("state").toString()));
+            program.environment().keySet().removeIf(name -> name.startsWith("DD_"));
+            Said said = Said.by(program, folder);
+            assertEquals(1, said.out().size(), said.toString());
+            String trace = Long.toUnsignedString(Long.parseUnsignedLong(said.out().getFirst().substring(16), 16));
+            assertEquals(List.of("Consume Topic in", "Consume Topic out", "Produce Topic in", "Produce Topic out"),
+                    said.err().stream().filter(line -> line.contains(trace))
+                            .flatMap(line -> Pattern.compile("\\w+ Topic \\w+").matcher(line).results())
+                            .map(MatchResult::group).sorted().toList(), said.toString());
+        }
+    }
+
+    @Test
     void openTelemetrysLibraryTracesWithoutTheAgent() throws Exception {
         try (Server server = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true"))) {
             Said said = Said.by(Said.onOurJars(jars("opentelemetry-(?!javaagent)"), List.of(
@@ -96,7 +125,7 @@ class ThirdPartyLibrariesTest {
     @Test
     void amazonsLibraryAuthenticatesWithIam() throws Exception {
         try (var proxy = new SaslProxy(folder, Iam::new)) {
-            ProcessBuilder program = Said.onOurJars(jars("(?!opentelemetry|slf4j)"),
+            ProcessBuilder program = Said.onOurJars(jars("(?!opentelemetry|slf4j|dd-java)"),
                     List.of(IamProgram.class.getName(), proxy.address()));
             // The library must find its credentials and region here, and must not ask any service for them.
             program.environment().keySet().removeIf(name -> name.startsWith("AWS_"));

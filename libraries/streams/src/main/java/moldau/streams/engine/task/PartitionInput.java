@@ -209,8 +209,8 @@ final class PartitionInput {
     }
 
     private void forwardTraced(ConsumerRecord<byte[], byte[]> raw, Record<Object, Object> record) {
-        moldau.streams.processor.internals.StreamTask.process(
-                RawRecords.read(raw, record.key(), record.value()), () -> forward(record));
+        new moldau.streams.processor.internals.StreamTask(
+                RawRecords.read(raw, record.key(), record.value()), source, () -> forward(record)).process();
     }
 
     void clear() {

@@ -62,7 +62,4 @@ public final class TransactionManager {
         }
         currentState = next;
     }
-
-    /// Flink calls it on the producer's field `sender`. Moldau's I/O thread is woken by whoever gives it work.
-    private void wakeup() {}
 }
