@@ -25,6 +25,7 @@
     </dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-kafka-streams-test-utils</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

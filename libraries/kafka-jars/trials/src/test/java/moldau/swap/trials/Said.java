@@ -18,7 +18,13 @@ record Said(List<String> out, List<String> err) {
     ///
     /// @param arguments options of the JVM, the name of a class, and its arguments
     static ProcessBuilder onOurJars(List<Path> moreJars, List<String> arguments) {
-        String classPath = Stream.of(TestedJars.PROGRAM, TestedJars.SWAPPED, TestedJars.LIBRARIES, moreJars)
+        return on(Stream.of(TestedJars.SWAPPED, TestedJars.LIBRARIES, moreJars).flatMap(List::stream).toList(),
+                arguments);
+    }
+
+    /// A JVM in which these jars come before the usual libraries.
+    static ProcessBuilder on(List<Path> jars, List<String> arguments) {
+        String classPath = Stream.of(TestedJars.PROGRAM, jars, TestedJars.LIBRARIES)
                 .flatMap(List::stream).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         var command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-ea", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED",

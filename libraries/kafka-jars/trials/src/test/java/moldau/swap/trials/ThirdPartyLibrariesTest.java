@@ -123,6 +123,15 @@ class ThirdPartyLibrariesTest {
     }
 
     @Test
+    void allCodecsWorkWithTheLibrariesOfKafka39() throws Exception {
+        try (Server server = TrialNode.start(folder, Map.of("auto.create.topics.enable", "true"))) {
+            List<Path> first = Stream.concat(jars("(zstd|lz4|snappy)").stream(), TestedJars.SWAPPED.stream()).toList();
+            ProcessBuilder program = Said.on(first, List.of(CodecsProgram.class.getName(), server.bootstrapServers()));
+            assertEquals(List.of("gzip", "snappy", "lz4", "zstd"), Said.by(program, folder).out());
+        }
+    }
+
+    @Test
     void amazonsLibraryAuthenticatesWithIam() throws Exception {
         try (var proxy = new SaslProxy(folder, Iam::new)) {
             ProcessBuilder program = Said.onOurJars(jars("(?!opentelemetry|slf4j|dd-java)"),
