@@ -8,7 +8,7 @@ import moldau.client.consumer.KafkaConsumer;
 public class OrderConsumer {
     public static void main(String[] args) {
         Map<String, Object> settings = Map.of(
-                "bootstrap.servers", "localhost:9092",
+                "bootstrap.servers", args.length > 0 ? args[0] : "localhost:9092",
                 "group.id", "billing",
                 "auto.offset.reset", "earliest",
                 "enable.auto.commit", false);

@@ -117,7 +117,8 @@ class ManualTest {
     @Test
     void theProgramsOfTheGuidesAreThoseInTheExamplesDirectory() throws IOException {
         for (var each : Map.of("PageViews", "streams", "ParallelOrders", "parallel-consumer",
-                "OrderProducer", "java-clients", "OrderConsumer", "java-clients").entrySet()) {
+                "OrderProducer", "java-clients", "OrderConsumer", "java-clients",
+                "PageViewsTest", "testing-your-application").entrySet()) {
             String program = Files.readString(Page.ROOT.resolve("examples/" + each.getKey() + ".java"));
             Page page = Page.of("docs/develop/" + each.getValue() + ".md");
 

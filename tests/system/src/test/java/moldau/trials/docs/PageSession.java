@@ -51,7 +51,9 @@ final class PageSession implements AutoCloseable {
         }
         Files.createDirectory(home.resolve("examples"));
         try (var examples = Files.list(Page.ROOT.resolve("examples"))) {
-            for (Path each : examples.toList()) save("examples/" + each.getFileName(), Files.readString(each));
+            for (Path each : examples.filter(Files::isRegularFile).toList()) {
+                save("examples/" + each.getFileName(), Files.readString(each));
+            }
         }
     }
 

@@ -29,6 +29,7 @@ class VersionTest {
     void theExamplesAndTheChartNameThisVersion() throws IOException {
         var files = new ArrayList<>(Page.below("README.md", "docs"));
         files.addAll(List.of(Page.of("dist/compose/compose.yaml"), Page.of("dist/helm/moldau/Chart.yaml")));
+        files.add(Page.of("examples/pom.xml"));
         var stale = new ArrayList<String>();
         for (Page file : files) {
             // The version of a Debian package has a tilde in place of the hyphen.
