@@ -99,6 +99,19 @@ class OwnClientsTest {
     }
 
     @Test
+    void aBacklogWaitsCompressedThroughAnOutage() throws Exception {
+        List<String> values = IntStream.range(0, 800).mapToObj(i -> i + "x".repeat(10_000)).toList();
+        try (var producer = producer("compression.type", "zstd", "buffer.memory", 1 << 20);
+                var _ = node.refuse(RequestKind.PRODUCE, "NOT_ENOUGH_REPLICAS")) {
+            values.forEach(each -> producer.send(new ProducerRecord<>("jobs", each)));
+        }
+        try (var consumer = consumer("classic")) {
+            consumer.assign(List.of(JOBS));
+            assertEquals(values, read(consumer, values.size()).stream().map(ConsumerRecord::value).toList());
+        }
+    }
+
+    @Test
     void anErrorOfACallbackFailsTheProducerAndEveryRecordGetsItsResult() throws Exception {
         var cause = new NoClassDefFoundError("of the callback");
         node.createTopic("held", 1);

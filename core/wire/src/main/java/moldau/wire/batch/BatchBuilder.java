@@ -27,6 +27,8 @@ public final class BatchBuilder implements AutoCloseable {
 
     private final BatchCompressor compressor = new BatchCompressor();
     private Sink plain = new Sink(SIZE_START);
+    /// Null unless [#compressAhead] has replaced what was gathered.
+    private Codec compressedWith;
     private int count;
     private long firstOffset;
     private long lastOffset;
@@ -68,6 +70,7 @@ public final class BatchBuilder implements AutoCloseable {
         plain.clear();
         plain.room(Batch.HEADER_SIZE);
         plain.advance(Batch.HEADER_SIZE);
+        compressedWith = null;
         count = 0;
         this.firstOffset = firstOffset;
         lastOffset = firstOffset - 1;
@@ -296,11 +299,22 @@ public final class BatchBuilder implements AutoCloseable {
         plain.put(batch);
         return ByteBuffer.wrap(plain.array()).slice(0, plain.size());
     }
+    /// Compresses what was gathered into an array of just that size, for a batch that has to wait. No record may be
+    /// added afterwards, and the batch keeps this codec.
+    public void compressAhead(Compression compression, BatchCompressor shared) {
+        assert count > 0 && compressedWith == null : "nothing to compress";
+        Sink compressed = shared.compress(plain, compression);
+        Sink exact = new Sink(compressed.size());
+        exact.put(compressed.array(), 0, compressed.size());
+        plain = exact;
+        compressedWith = compression.codec();
+    }
+
     private ByteBuffer buildInPlace(Head head, long lastOffset, BatchCompressor with) {
         assert lastOffset >= this.lastOffset : lastOffset;
         assert head.baseOffset() >= 0 : head.baseOffset();
-        Codec codec = count == 0 ? Codec.NONE : head.compression().codec();
-        Sink built = codec == Codec.NONE ? plain : with.compress(plain, head.compression());
+        Codec codec = compressedWith != null ? compressedWith : count == 0 ? Codec.NONE : head.compression().codec();
+        Sink built = codec == Codec.NONE || compressedWith != null ? plain : with.compress(plain, head.compression());
         ByteBuffer batch = ByteBuffer.wrap(built.array()).slice(0, built.size());
         head.write(batch, codec, new Head.Contents(count, (int) (lastOffset - firstOffset), baseTimestamp,
             maxTimestamp, deleteHorizonMs != Batch.NO_TIMESTAMP));

@@ -53,7 +53,8 @@ final class FetchBudget {
 
     /// Notes the size of the records that a poll has returned.
     void polled(long bytes) {
-        polledBytes = bytes;
+        // A poll that has reached its limit would gain nothing from larger responses.
+        polledBytes = bytes < pollBytesMax ? bytes : 0;
     }
 
     /// Returns how much to ask one broker for. A program that takes whole responses in one poll gets larger ones,

@@ -16,10 +16,16 @@ import moldau.client.Receipt;
 import moldau.client.net.Leaders;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Codec;
 
 /// What a producer has been given and has not finished with: records gather in the batches of their
 /// partitions' lanes. Its monitor is the one lock of a producer.
 final class Accumulator {
+    /// So much unused room in the batches' arrays does not count against `buffer.memory`.
+    private static final long FREE_SLACK_BYTES = 1 << 20;
+    /// Batches wait uncompressed until they take this part of `buffer.memory`.
+    private static final int PLAIN_DIVISOR = 16;
+
     private final SendLimits limits;
     private final Partitioning partitioning;
     private final LongSupplier nowNanos;
@@ -39,7 +45,10 @@ final class Accumulator {
     private Map<Integer, BatchQueue> lastLanes;
     /// Null while no thread waits.
     private CountDownLatch change;
+    /// See [#takeToCompress].
+    private ProducerBatch toCompress;
     private long bytesHeld;
+    private long slackBytes;
     private int flushing;
     private boolean isHurried;
     private boolean isClosed;
@@ -115,7 +124,7 @@ final class Accumulator {
 
     /// Whether a record of so many bytes has to wait until others are gone. One alone never does.
     boolean isFullFor(long size) {
-        return bytesHeld > 0 && bytesHeld + size > limits.bufferBytes();
+        return bytesHeld > 0 && bytesHeld + size + Math.max(0, slackBytes - FREE_SLACK_BYTES) > limits.bufferBytes();
     }
 
     /// Returns a latch that opens at the next [#signal]. Threads wait for it outside the monitor, because on Java 21 a
@@ -208,11 +217,34 @@ final class Accumulator {
         partitioning.took(batch.plainSize() - sizeBefore);
         batch.bytesHeld += size;
         bytesHeld += size;
+        setSlack(batch, Math.max(0, batch.capacity() - batch.bytesHeld));
         lane.sealIfFull(limits);
-        if (lane.filling == null || isFull) return Added.FILLS;
-        return opens ? Added.OPENS : Added.JOINS;
+        if (lane.filling != null && !isFull) return opens ? Added.OPENS : Added.JOINS;
+        if (limits.compression().codec() != Codec.NONE && bytesHeld > limits.bufferBytes() / PLAIN_DIVISOR) {
+            toCompress = lane.ready.getLast();
+        }
+        return Added.FILLS;
     }
 
+    private void setSlack(ProducerBatch batch, long bytes) {
+        slackBytes += bytes - batch.slackBytes;
+        batch.slackBytes = bytes;
+    }
+
+    /// Returns the batch that the last record has sealed, if so much is waiting that it should wait compressed.
+    ProducerBatch takeToCompress() {
+        ProducerBatch batch = toCompress;
+        toCompress = null;
+        return batch;
+    }
+
+    void compressed(ProducerBatch batch, int savedBytes) {
+        if (savedBytes == 0 || !isAlive(batch)) return;
+        setSlack(batch, 0);
+        batch.bytesHeld -= savedBytes;
+        bytesHeld -= savedBytes;
+        signal();
+    }
     /// Makes two of a batch that was refused as too large. They wait where it would have waited.
     void split(ProducerBatch batch) {
         ProducerBatch second = new ProducerBatch(batch.lane, builders.take(), batch.bornNanos);
@@ -223,6 +255,7 @@ final class Accumulator {
         alive.add(first);
         alive.add(second);
         alive.remove(batch);
+        setSlack(batch, 0);
         batch.lane.again(second);
         batch.lane.again(first);
     }
@@ -235,6 +268,7 @@ final class Accumulator {
         boolean wasAlive = alive.remove(batch);
         assert wasAlive : "a batch of " + batch.lane + " is over twice";
         bytesHeld -= batch.bytesHeld;
+        setSlack(batch, 0);
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
         // Shared receipts are told the records of a batch that has failed, so it keeps their bytes.
         if (outcome.failure() == null) builders.give(batch.takeBuilder());

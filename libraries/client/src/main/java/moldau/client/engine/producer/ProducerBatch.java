@@ -11,6 +11,7 @@ import moldau.client.net.ClientFailure;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.BatchCompressor;
+import moldau.wire.batch.Compression;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Sequence;
@@ -18,7 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One batch on its way to one partition: filled, built, sent, perhaps sent again. It owns its
-/// bytes until it is answered or given up (B13). Guarded by the [Accumulator]'s monitor.
+/// bytes until it is answered or given up (B13). Guarded by the [Accumulator]'s monitor. Its own monitor
+/// guards the bytes of a sealed batch, which are compressed outside of that one.
 final class ProducerBatch {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerBatch.class);
     /// How often a receipt that runs out of memory is told again. It may be the receipt itself that asks for too much.
@@ -36,6 +38,8 @@ final class ProducerBatch {
     private long[] tags;
     /// Bytes it takes of `buffer.memory`.
     long bytesHeld;
+    /// What its array takes beyond that.
+    long slackBytes;
     int recordBytesMax;
     /// Of the transaction that its records belong to.
     long turn;
@@ -140,13 +144,27 @@ final class ProducerBatch {
     }
 
     /// Its bytes stay in the builder.
-    void build(Head head, BatchCompressor compressor) {
+    synchronized void build(Head head, BatchCompressor compressor) {
         assert count() > 0 : "an empty batch for " + lane;
         built = builder.finish(head, compressor);
     }
 
+    /// Compresses a sealed batch, unless it has left meanwhile.
+    ///
+    /// @return the bytes that this has saved
+    synchronized int compressAhead(Compression compression, BatchCompressor compressor) {
+        if (built != null || builder == null) return 0;
+        builder.compressAhead(compression, compressor);
+        return Math.max(0, plainSize - builder.plainSize());
+    }
+
+    /// The size of the array that is being filled.
+    long capacity() {
+        return builder.capacity();
+    }
+
     /// For a batch that is written, or split.
-    BatchBuilder takeBuilder() {
+    synchronized BatchBuilder takeBuilder() {
         assert !isUnderWay && builder != null : "the bytes of a batch of " + lane + " are not free";
         BatchBuilder free = builder;
         builder = null;
@@ -201,7 +219,9 @@ final class ProducerBatch {
 
     /// Gives each record a receipt of its own.
     private void unshare() {
-        if (built == null) built = builder.buildInPlace(Head.DEFAULT);
+        synchronized (this) {
+            if (built == null) built = builder.buildInPlace(Head.DEFAULT);
+        }
         try (var read = new Records()) {
             read.over(new Batch().wrap(built));
             for (int i = 0; read.next(); i++) {

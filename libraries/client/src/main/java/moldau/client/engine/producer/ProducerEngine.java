@@ -50,6 +50,7 @@ public final class ProducerEngine {
     private final TopicLookup topics;
     private final Accumulator gathered;
     private final BatchSender sender;
+    private final BacklogCompressor backlog;
     /// Null without a `transactional.id`.
     private final TransactionMachine machine;
     private final AtomicBoolean isClosing = new AtomicBoolean();
@@ -68,6 +69,7 @@ public final class ProducerEngine {
         this.machine = limits.transactionalId() == null ? null
                 : new TransactionMachine(limits.transactionalId(), face != Face.KAFKA);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
+        this.backlog = new BacklogCompressor(gathered, limits.compression());
         links.failure().onFailure(this::abandon);
         // With acks=0 a broker can report an error only by closing the connection, so that triggers a metadata refresh.
         if (limits.acks() == 0) links.tally().onClosed(inUse::doubt);
@@ -188,6 +190,7 @@ public final class ProducerEngine {
     /// @return null if the record was appended; else a latch that opens when there may be room
     private CountDownLatch tryAppend(
             long turn, Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt) {
+        ProducerBatch sealed = null;
         synchronized (gathered) {
             checkWanted(turn);
             if (gathered.isFullFor(size)) {
@@ -197,6 +200,7 @@ public final class ProducerEngine {
             }
             var added = add(turn, event, topic, timestampMs, size, receipt);
             if (added != Accumulator.Added.JOINS) {
+                sealed = gathered.takeToCompress();
                 inUse.use(event.topic());
                 boolean mayWait = added == Accumulator.Added.OPENS && !gathered.isFlushing()
                         && (machine == null || !machine.isCommitting())
@@ -204,6 +208,7 @@ public final class ProducerEngine {
                 if (!mayWait) sender.alarm.wake();
             }
         }
+        if (sealed != null) backlog.compress(sealed);
         return null;
     }
 
@@ -374,6 +379,7 @@ public final class ProducerEngine {
             links.close();
         } finally {
             sender.close();
+            backlog.close();
             // This thread runs the callbacks that the event loop did not run before it stopped.
             List<BatchOutcome> finished;
             synchronized (gathered) {

@@ -120,7 +120,7 @@ final class ChangelogWatch {
             HeldTask held = each.of.held;
             TopicPartition changelog = each.of.log.changelog();
             if (!tasks.contains(held) || !held.isRunning()) continue;
-            held.age.inContact(begunWallMs);
+            held.age.inContact(begunWallMs, application.world().clock().wallMs());
             if (!each.hasLostRecords) {
                 reported.remove(changelog);
                 held.epochs.confirm(changelog, each.mark);

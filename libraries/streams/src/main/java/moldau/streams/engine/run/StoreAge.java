@@ -109,9 +109,11 @@ final class StoreAge {
     }
 
     /// Records that a running task has reached the brokers.
-    void inContact(long atMs) {
-        if (atMs - contactMs > SLACK_MS) inContactSinceMs = atMs;
-        runs(atMs);
+    ///
+    /// @param atMs when it sent its request
+    void inContact(long atMs, long nowMs) {
+        if (nowMs - contactMs > SLACK_MS) inContactSinceMs = nowMs;
+        runs(nowMs);
         contactMs = Math.max(contactMs, atMs);
         if (atMs - inContactSinceMs > SETTLING_MS) caughtUp();
     }
