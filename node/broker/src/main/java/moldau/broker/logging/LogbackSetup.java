@@ -18,19 +18,29 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
+        ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.INFO);
+        root.addAppender(console(context, "console", "System.out"));
+        // The clients of a program under `moldau run` must not write into its output.
+        ch.qos.logback.classic.Logger clients = context.getLogger("moldau.client.events");
+        clients.setLevel(Level.WARN);
+        clients.setAdditive(false);
+        clients.addAppender(console(context, "clients", "System.err"));
+        // The HTTP server tells of each of its parts that starts.
+        context.getLogger("org.eclipse.jetty").setLevel(Level.WARN);
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private static ConsoleAppender<ILoggingEvent> console(LoggerContext context, String name, String target) {
         LineEncoder encoder = new LineEncoder();
         encoder.setContext(context);
         encoder.start();
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         console.setContext(context);
-        console.setName("console");
+        console.setName(name);
+        console.setTarget(target);
         console.setEncoder(encoder);
         console.start();
-        ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        root.setLevel(Level.INFO);
-        root.addAppender(console);
-        // The HTTP server tells of each of its parts that starts.
-        context.getLogger("org.eclipse.jetty").setLevel(Level.WARN);
-        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+        return console;
     }
 }

@@ -29,6 +29,7 @@ import org.apache.kafka.streams.processor.StateRestoreListener;
 final class CostProgram implements StateRestoreListener {
 
     private static final int SAMPLES = 10;
+    private static final long REST_MS = 3_000;
     private static final int SLOW_RECORDS = 60;
     private static final long SLOW_NANOS = 20_000_000;
 
@@ -119,6 +120,8 @@ final class CostProgram implements StateRestoreListener {
             });
             streams.start();
             while (handled.get() < backlog.records()) Thread.sleep(50);
+            // Disk is compared at rest. Flushes and compactions make it jump in both libraries, at different moments.
+            if (backlog.work() != DrawnBacklog.Work.FORWARD) Thread.sleep(REST_MS);
             measureDisk();
         }
         measureDisk();

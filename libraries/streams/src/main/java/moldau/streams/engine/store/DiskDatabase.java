@@ -477,6 +477,14 @@ final class DiskDatabase {
                 () -> options.ownBlockBytes() + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
     }
 
+    /// As [StoreFiles#trimLog].
+    void trimLog() {
+        unlessClosing(() -> {
+            if (logLimit.isExceeded(System.nanoTime())) families.flush(false);
+            return 0;
+        });
+    }
+
     void emptyMemtables() {
         unlessClosing(() -> {
             families.flush();

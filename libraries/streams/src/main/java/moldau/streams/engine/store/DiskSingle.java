@@ -101,6 +101,11 @@ final class DiskSingle implements DiskDatabases {
     }
 
     @Override
+    public void trimLog() {
+        base.trimLog();
+    }
+
+    @Override
     public void verify() {
         base.verify();
     }

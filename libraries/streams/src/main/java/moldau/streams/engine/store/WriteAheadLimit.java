@@ -25,7 +25,12 @@ final class WriteAheadLimit {
     /// Counts a write, and returns whether to flush now.
     boolean isExceededBy(long bytes, long nowNanos) {
         loggedBytes += bytes;
-        if (loggedBytes < BYTES_MIN || nowNanos - checkedNanos < INTERVAL_NANOS) return false;
+        return nowNanos - checkedNanos >= INTERVAL_NANOS && isExceeded(nowNanos);
+    }
+
+    /// Returns whether to flush a database whose task has nothing else to do.
+    boolean isExceeded(long nowNanos) {
+        if (loggedBytes < BYTES_MIN) return false;
         checkedNanos = nowNanos;
         if (loggedBytes < tableBytes.getAsLong() / TABLES_DIVISOR) return false;
         loggedBytes = 0;
