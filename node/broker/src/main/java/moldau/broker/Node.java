@@ -21,7 +21,6 @@ import moldau.broker.audit.OwnChanges;
 import moldau.broker.audit.SchemaWrites;
 import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
-import moldau.broker.config.ClientAuth;
 import moldau.broker.config.Configs;
 import moldau.broker.config.FastFailover;
 import moldau.broker.config.Listener;
@@ -309,7 +308,7 @@ public final class Node {
         membership = member;
         loop.insist(() -> {
             metadataLog.start();
-            member.join(() -> feed.whenApplied(this::openUnlessRefused), this::refused);
+            member.join(() -> feed.whenApplied(this::openForClients), this::refused);
         });
     }
 
@@ -345,13 +344,9 @@ public final class Node {
         }
     }
 
-    /// The dynamic settings are known only now that the broker has caught up with the metadata.
-    private void openUnlessRefused() {
-        ClientAuth.complaintAtStart(settings, feed.image()).ifPresentOrElse(
-                why -> ready.completeExceptionally(SettingsRefused.because(why)), this::openForClients);
-    }
-
     private void openForClients() {
+        // The dynamic settings are known only now that the broker has caught up with the metadata.
+        guards.networks().followClientAuth(new Configs(settings).layers(feed.image()).effective());
         broker.setStrangersAside(feed.image());
         NodeListeners.eachWhenReady(settings.listeners(), plugins, loop, each -> {
             if (each.at().port() != 0 && !isRetiring) open(each);

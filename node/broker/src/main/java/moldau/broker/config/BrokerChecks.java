@@ -71,7 +71,8 @@ final class BrokerChecks {
             complaint = complaint(before, wanted);
             // The listeners of another broker depend on its file.
             if (complaint.isEmpty() && isOwn) {
-                complaint = ListenerChecks.complaint(before.effective().given(), wanted.effective().given(), FREE);
+                complaint = ListenerChecks.complaint(
+                        file.effective().given(), before.effective().given(), wanted.effective().given(), FREE);
             }
         }
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_REQUEST, complaint);

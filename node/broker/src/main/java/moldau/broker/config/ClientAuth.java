@@ -11,8 +11,8 @@ import moldau.state.cluster.ConfigResource;
 
 /// Which value of `ssl.client.auth` counts for a listener.
 ///
-/// A listener keeps the value with which it was opened, and those of the configuration file open with the file's.
-/// A dynamic `required` would only pretend to protect them, so it is refused.
+/// A dynamic change to `required` is refused for a listener that exists, because its open connections would stay. Such
+/// a value that the cluster has already stored is enforced from the broker's start.
 public final class ClientAuth {
     private static final String KEY = AccessSettings.SSL_CLIENT_AUTH.key();
 
@@ -25,23 +25,6 @@ public final class ClientAuth {
         if (!isSsl && protocol != SecurityProtocol.SASL_SSL.code()) return Optional.empty();
         if (given.containsKey(ownKey(listener))) return Optional.of(ownKey(listener));
         return isSsl && given.containsKey(KEY) ? Optional.of(KEY) : Optional.empty();
-    }
-
-    /// Returns why a broker must not start with the dynamic settings that the cluster has stored for it.
-    public static Optional<String> complaintAtStart(NodeSettings node, ClusterImage image) {
-        Map<String, String> effective = new Configs(node).layers(image).effective().given();
-        var complaints = new ArrayList<String>();
-        for (Listener each : node.listeners()) {
-            short protocol = each.protocol().code();
-            if (requiringKey(node.settings().given(), each.name(), protocol).isPresent()) continue;
-            requiringKey(effective, each.name(), protocol).ifPresent(key -> complaints.add("The dynamic setting " + key
-                    + " requires client certificates, but listener " + each.name() + " follows the configuration file,"
-                    + " which does not. Add " + ownKey(each.name()) + "=required to the file. To do without"
-                    + " certificates, run kafka-configs.sh --alter --entity-type brokers --entity-name " + node.nodeId()
-                    + " --delete-config " + key + " against another broker, or against this one while its file has"
-                    + " that line."));
-        }
-        return complaints.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", complaints));
     }
 
     /// Returns why a change is refused, or nothing. The controller knows a node's listeners from its registrations.
@@ -76,7 +59,8 @@ public final class ClientAuth {
         return listeners;
     }
 
-    private static Optional<String> requiringKey(Map<String, String> given, String listener, short protocol) {
+    /// Returns the [#decidingKey] if its value is `required`.
+    public static Optional<String> requiringKey(Map<String, String> given, String listener, short protocol) {
         return decidingKey(given, listener, protocol)
                 .filter(key -> given.get(key).strip().equalsIgnoreCase("required"));
     }

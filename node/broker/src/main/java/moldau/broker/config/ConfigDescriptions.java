@@ -81,7 +81,8 @@ public final class ConfigDescriptions {
             String synonym = GroupBounds.synonym(setting.key());
             ConfigEntry entry =
                     child(layers, setting, effective, own, synonym, ConfigSource.GROUP);
-            entries.add(synonym.isEmpty() ? withOwnDefault(entry, setting) : entry);
+            boolean hasOwnDefault = synonym.isEmpty() && setting.preset() != null;
+            entries.add(hasOwnDefault ? withOwnDefault(entry, groupDefault(layers, overrides, setting)) : entry);
         }
         return entries;
     }
@@ -171,11 +172,14 @@ public final class ConfigDescriptions {
         return entry(setting, text, false, synonyms);
     }
 
-    private static ConfigEntry withOwnDefault(ConfigEntry entry, Setting<?> setting) {
-        if (setting.preset() == null) return entry;
+    private static String groupDefault(ConfigLayers layers, Map<String, String> overrides, Setting<?> setting) {
+        return setting != GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE ? ConfigLayers.textOfPreset(setting)
+                : Boolean.toString(GroupConfigs.copiesByDefault(layers, overrides));
+    }
+
+    private static ConfigEntry withOwnDefault(ConfigEntry entry, String value) {
         List<Synonym> synonyms = new ArrayList<>(entry.synonyms());
-        synonyms.add(new Synonym(
-                setting.key(), ConfigLayers.textOfPreset(setting), ConfigSource.DEFAULT));
+        synonyms.add(new Synonym(entry.key(), value, ConfigSource.DEFAULT));
         return new ConfigEntry(entry.key(), entry.value(), entry.type(), sourceOf(synonyms),
                 entry.isReadOnly(), entry.isSensitive(), synonyms, entry.note());
     }

@@ -29,10 +29,14 @@ public final class GroupConfigs {
             texts.put(assignor, layers.effective()
                     .get(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS).getFirst());
         }
-        // With ACLs, a copy could show a job to somebody who may read only the dead letters, so it must be asked for.
-        boolean copiesByDefault = texts.containsKey(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key())
-                && layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isBlank();
-        if (copiesByDefault) texts.putIfAbsent(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.key(), "true");
+        texts.putIfAbsent(GroupSettings.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE.key(),
+                Boolean.toString(copiesByDefault(layers, texts)));
         return Settings.parse(GroupSettings.TABLE, texts).orThrow();
+    }
+
+    /// With ACLs, a copy could show a job to somebody who may read only the dead letters, so it must be asked for.
+    static boolean copiesByDefault(ConfigLayers layers, Map<String, String> overrides) {
+        return overrides.containsKey(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME.key())
+                && layers.effective().get(AccessSettings.AUTHORIZER_CLASS_NAME).isBlank();
     }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
@@ -46,8 +47,14 @@ final class Protection {
     /// A sentence for each super user that no client can be. That lets nobody in, so the node starts.
     static List<String> warnings(Settings settings) {
         if (!new Protection(settings).pluginKeys(AccessSettings.PRINCIPAL_BUILDER_CLASS).isEmpty()) return List.of();
-        return AccessSettings.superUsers(settings).stream().flatMap(each -> PrincipalName.typed(each).flaw().stream())
+        return AccessSettings.superUsers(settings).stream().flatMap(each -> flawOfSuperUser(each).stream())
                 .map(why -> "An entry of super.users matches no client: " + why + ".").toList();
+    }
+
+    private static Optional<String> flawOfSuperUser(String entry) {
+        PrincipalName name = PrincipalName.typed(entry);
+        if (!name.type().equals(PrincipalName.GROUP) && !name.name().equals("*")) return name.flaw();
+        return Optional.of("'" + entry + "' stands for several users only in an ACL, so grant it permissions there");
     }
 
     /// Of all listeners, or of one: `listener.name.external.ssl.client.auth`.

@@ -54,6 +54,7 @@ public final class Guards {
         Loop loop = world.loops().controller();
         loop.at(world.clock().nowNanos() + CHECK_INTERVAL_NANOS, () -> {
             Settings effective = now.get();
+            networks.followClientAuth(effective);
             reloading.run(this, () -> {
                 networks.look(effective);
                 authentications.look();

@@ -28,6 +28,7 @@ final class ListenerKeys implements TlsEngines {
     private final Function<String, byte[]> files;
     private volatile TlsIdentity identity;
     private volatile Settings inUse;
+    private volatile boolean mustRequireCertificates;
     /// The settings and file contents from which the current keys were loaded.
     private SortedMap<String, String> texts;
     private Map<String, byte[]> bytes;
@@ -115,9 +116,18 @@ final class ListenerKeys implements TlsEngines {
         return identity.hasKey();
     }
 
+    /// Requires certificates of new clients, whatever the listener was opened with. Returns whether that is a change.
+    boolean overrideClientAuth(boolean requires) {
+        boolean isChange = requires != mustRequireCertificates;
+        mustRequireCertificates = requires;
+        return isChange;
+    }
+
     @Override
     public SSLEngine accepting(Endpoint peer) {
-        return identity.accepting(peer);
+        SSLEngine engine = identity.accepting(peer);
+        if (mustRequireCertificates) engine.setNeedClientAuth(true);
+        return engine;
     }
 
     @Override

@@ -1,7 +1,10 @@
 package moldau.broker.security;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Containment;
@@ -37,6 +40,7 @@ public final class ListenerNetworks {
 
     private final World world;
     private final Settings settings;
+    private final List<Listener> listenersOfFile;
     private final Containment containment;
     private final Map<String, Network> byName = new ConcurrentHashMap<>();
     private final Map<String, ListenerKeys> keys = new ConcurrentHashMap<>();
@@ -53,6 +57,7 @@ public final class ListenerNetworks {
         this.world = world;
         this.containment = containment;
         this.settings = node.settings();
+        this.listenersOfFile = node.listeners();
         for (Listener each : node.listeners()) add(settings, each.name(), each.protocol(), true);
         String controllers = settings.get(BrokerSettings.CONTROLLER_LISTENER_NAMES).getFirst()
                 .toUpperCase(Locale.ROOT);
@@ -132,6 +137,23 @@ public final class ListenerNetworks {
         keys.put(listener, identity);
         return new TlsNetwork(world.network(), world.clock(), world.work(), identity,
                 new Failures(listener, containment, world.audit()));
+    }
+
+    /// Enforces a stored `ssl.client.auth=required` on the listeners of the file, until it is deleted. On the
+    /// controller's loop.
+    ///
+    /// @param now the node's current settings
+    public void followClientAuth(Settings now) {
+        for (Listener each : listenersOfFile) {
+            short protocol = each.protocol().code();
+            ListenerKeys its = keys.get(each.name());
+            if (its == null || ClientAuth.requiringKey(settings.given(), each.name(), protocol).isPresent()) continue;
+            Optional<String> key = ClientAuth.requiringKey(now.given(), each.name(), protocol);
+            if (!its.overrideClientAuth(key.isPresent()) || key.isEmpty()) continue;
+            LOG.warn("Listener {} requires client certificates because of the dynamic setting {}, although the"
+                    + " configuration file does not. To do without them, delete that setting of this broker with"
+                    + " kafka-configs.sh.", each.name(), key.get());
+        }
     }
 
     /// Whether any listener has TLS keys that [#look] must check.

@@ -2,8 +2,8 @@ package moldau.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
 import java.util.List;
@@ -62,6 +62,13 @@ class ConfigDescriptionsTest {
             sasl.enabled.mechanisms=
             """;
     private static final Map<String, String> ELR = Map.of("min.insync.replicas", "1");
+
+    @Test
+    void theDefaultOfCopyingIntoDeadLettersIsTheOneInEffect() {
+        ConfigEntry entry = ConfigDescriptions.group(layers(COARSE), Map.of("errors.deadletterqueue.topic.name", "dlq"),
+                Set.of("errors.deadletterqueue.copy.record.enable")).getFirst();
+        assertEquals(List.of("true", "true"), List.of(entry.value(), entry.synonyms().getLast().value()));
+    }
 
     @Test
     void aFreshBrokerDescribesItselfAsKafkaDoes() {

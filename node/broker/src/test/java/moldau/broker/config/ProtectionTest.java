@@ -64,6 +64,8 @@ class ProtectionTest {
         NodeSettings good = Nodes.read(PropertiesText.parse(node + standard + "\nsuper.users=User:CN=a,O=b;User:c"));
         assertDoesNotThrow(() -> SettingsRefused.unlessProtected(good));
         assertEquals(List.of("User:CN=a,O=b", "User:c"), AccessSettings.superUsers(good.settings()));
+        NodeSettings many = Nodes.read(PropertiesText.parse(node + standard + "\nsuper.users=Group:ops;User:*;User:c"));
+        assertEquals(2, Protection.warnings(many.settings()).size());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package moldau.trials.nodes;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,25 +13,26 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Spec;
-import moldau.broker.config.SettingsRefused;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A dynamic `ssl.client.auth=required` that a listener would not follow is refused.
+/// A dynamic `ssl.client.auth=required` is refused for a listener that exists, and enforced if it is already stored.
 @Tag("long")
 @Timeout(180)
 class DynamicClientAuthTest {
     private static final String KEY = "ssl.client.auth";
     private static final String OWN_KEY = "listener.name.out." + KEY;
 
+    private final Authority authority = new Authority("CN=CA");
     private final int controllerPort = FreePort.next();
 
     @TempDir
@@ -37,8 +40,7 @@ class DynamicClientAuthTest {
 
     @BeforeEach
     void writeKeys() throws Exception {
-        Files.writeString(home.resolve("node.pem"),
-                new Authority("CN=CA").issue(Spec.of("CN=node", "127.0.0.1")).bothPem());
+        Files.writeString(home.resolve("node.pem"), authority.issue(Spec.of("CN=node", "127.0.0.1")).bothPem());
     }
 
     @Test
@@ -55,20 +57,28 @@ class DynamicClientAuthTest {
     }
 
     @Test
-    void aStoredValueStopsTheStartUntilTheRemedyIsFollowed() throws Exception {
+    void aStoredValueIsEnforcedUntilItIsDeleted() throws Exception {
         Map<String, String> requiring = file(1);
         requiring.put(OWN_KEY, "required");
         try (RunningNode node = RunningNode.of(requiring)) {
             alter(node, 1, OWN_KEY, OpType.SET);
         }
 
-        String why = assertThrows(SettingsRefused.class, () -> RunningNode.of(file(1)).close()).getMessage();
-
-        assertTrue(why.contains("Add " + OWN_KEY + "=required") && why.contains("--delete-config " + OWN_KEY), why);
-        try (RunningNode node = RunningNode.of(requiring)) {
+        try (RunningNode node = RunningNode.of(file(1))) {
+            assertFalse(admitsClientWithoutCertificate(node));
             alter(node, 1, OWN_KEY, OpType.DELETE);
+            while (!admitsClientWithoutCertificate(node)) Member.pause();
         }
-        RunningNode.of(file(1)).close();
+    }
+
+    private boolean admitsClientWithoutCertificate(RunningNode node) throws InterruptedException {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", node.bootstrap("OUT"), "security.protocol", "SSL",
+                "ssl.truststore.type", "PEM", "ssl.truststore.certificates", authority.pem()))) {
+            return admin.describeCluster().clusterId().get() != null;
+        } catch (ExecutionException e) {
+            assertInstanceOf(SslAuthenticationException.class, e.getCause());
+            return false;
+        }
     }
 
     private static void alter(RunningNode node, int id, String key, OpType how) throws Exception {
