@@ -1,20 +1,22 @@
 package moldau.replay;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.LongConsumer;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
-/// Tells whether a `read_committed` consumer gets the record at an offset. It remembers runs of offsets, so that
-/// dead letters of neighbouring records cost one fetch.
+/// Tells whether a `read_committed` consumer gets the record at an offset. It remembers each partition's last fetch,
+/// because dead letters mostly come in the order of their original records.
 final class CommittedOffsets {
-    private static final int RUNS_MAX = 4_096;
-    static final int HEAP_BYTES = RUNS_MAX * 96;
+    private static final int WINDOW_OFFSETS = 500;
 
     enum State {
         COMMITTED,
@@ -26,70 +28,54 @@ final class CommittedOffsets {
         UNREADABLE
     }
 
-    private record Run(long before, State state) {}
+    private record Bounds(long start, long stable, long end) {}
+
+    /// @param committed the sorted offsets of the committed records from `from` to `before`
+    private record Window(long from, long before, long[] committed) {}
 
     private final Admin admin;
     private final RangeReader reader;
-    /// The known runs of each partition, by their first offset.
-    private final Map<TopicPartition, TreeMap<Long, Run>> known = new HashMap<>();
-    private int runCount;
+    private final LongConsumer memory;
+    private final Map<TopicPartition, Bounds> bounds = new HashMap<>();
+    private final Map<TopicPartition, Window> windows = new HashMap<>();
+    private final Set<TopicPartition> unreadable = new HashSet<>();
 
-    CommittedOffsets(Admin admin, RangeReader committed) {
+    CommittedOffsets(Admin admin, RangeReader committed, LongConsumer memory) {
         this.admin = admin;
         this.reader = committed;
+        this.memory = memory;
     }
 
     State at(TopicPartition partition, long offset) {
-        if (offset < 0 || offset == Long.MAX_VALUE) return State.ABSENT;
-        if (runCount > RUNS_MAX) {
-            known.clear();
-            runCount = 0;
-        }
-        TreeMap<Long, Run> runs = known.computeIfAbsent(partition, _ -> new TreeMap<>());
+        if (unreadable.contains(partition)) return State.UNREADABLE;
         try {
-            if (runs.isEmpty()) addBounds(partition, runs);
-            if (firstUnknown(runs, offset) == offset) read(partition, offset, runs);
+            Bounds known = bounds.computeIfAbsent(partition, this::lookUpBounds);
+            if (offset < known.start || offset >= known.end) return State.ABSENT;
+            if (offset >= known.stable) return State.UNDECIDED;
+            Window window = windows.compute(partition, (_, last) ->
+                    last != null && last.from <= offset && offset < last.before ? last
+                            : read(partition, offset, known.stable));
+            return Arrays.binarySearch(window.committed, offset) >= 0 ? State.COMMITTED : State.ABSENT;
         } catch (Refused | Unreachable e) {
             if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
-            runs.clear();
-            add(runs, 0, Long.MAX_VALUE, State.UNREADABLE);
+            unreadable.add(partition);
+            return State.UNREADABLE;
         }
-        return runs.floorEntry(offset).getValue().state;
     }
 
-    private void addBounds(TopicPartition partition, TreeMap<Long, Run> runs) {
+    private Bounds lookUpBounds(TopicPartition partition) {
+        memory.accept(WINDOW_OFFSETS * Long.BYTES);
         List<TopicPartition> one = List.of(partition);
-        long start = admin.offsets(one, Admin.EARLIEST).get(partition);
-        long stable = Math.max(start, reader.consumer().endOffsets(one).get(partition));
-        long end = Math.max(stable, admin.offsets(one, Admin.LATEST).get(partition));
-        add(runs, 0, start, State.ABSENT);
-        add(runs, stable, end, State.UNDECIDED);
-        add(runs, end, Long.MAX_VALUE, State.ABSENT);
+        return new Bounds(admin.offsets(one, Admin.EARLIEST).get(partition),
+                reader.consumer().endOffsets(one).get(partition), admin.offsets(one, Admin.LATEST).get(partition));
     }
 
-    private void read(TopicPartition partition, long from, TreeMap<Long, Run> runs) {
-        long before = runs.higherKey(from);
+    private Window read(TopicPartition partition, long from, long stable) {
         var offsets = new ArrayList<Long>();
-        reader.read(partition, from, before, () -> !offsets.isEmpty(), record -> offsets.add(record.offset()));
-        if (offsets.isEmpty()) add(runs, from, before, State.ABSENT);
-        long next = from;
-        for (long each : offsets) {
-            add(runs, next, each, State.ABSENT);
-            next = each + 1;
-            add(runs, each, next, State.COMMITTED);
-        }
-    }
-
-    private static long firstUnknown(TreeMap<Long, Run> runs, long from) {
-        Map.Entry<Long, Run> run = runs.floorEntry(from);
-        return run == null ? from : Math.max(from, run.getValue().before);
-    }
-
-    private void add(TreeMap<Long, Run> runs, long from, long before, State state) {
-        if (from >= before) return;
-        Map.Entry<Long, Run> previous = runs.lowerEntry(from);
-        boolean continues = previous != null && previous.getValue().equals(new Run(from, state));
-        runs.put(continues ? previous.getKey() : from, new Run(before, state));
-        if (!continues) runCount++;
+        reader.read(partition, from, stable, () -> !offsets.isEmpty(), record -> {
+            if (offsets.size() < WINDOW_OFFSETS) offsets.add(record.offset());
+        });
+        return new Window(from, offsets.isEmpty() ? stable : offsets.getLast() + 1,
+                offsets.stream().mapToLong(Long::longValue).toArray());
     }
 }

@@ -43,8 +43,15 @@ final class OriginalRecords {
         return found != null && belongTogether(stored, found) ? found : null;
     }
 
-    /// Returns whatever is at the offset that a dead letter names, committed or not; null as in [#find].
-    Received at(DeadLetter letter) {
+    /// Whether the original is still there, committed or not. This asks for less likeness than [#find], because Spring
+    /// serializes a dead letter's key and value anew.
+    boolean isInLog(Received stored, DeadLetter letter) {
+        Received found = at(letter);
+        return found != null && (found.timestampMs() == letter.timestampMs() || belongTogether(stored, found)
+                || letter.timestampMs() < 0 && Arrays.equals(found.key(), stored.key()));
+    }
+
+    private Received at(DeadLetter letter) {
         try {
             return read(new Place(letter.origin(), letter.offset()));
         } catch (Refused refused) {

@@ -52,8 +52,8 @@ public final class Replay {
         this.memory = memory;
         if (request.topic().equals(request.journal())) throw new ReplayFailure("The journal cannot be replayed.");
         if (request.target() != null) existing(request.target());
-        memory.accept(OriginalRecords.CACHE_BYTES + CommittedOffsets.HEAP_BYTES + ReplaySender.BATCH_BYTES);
-        routing = new ReplayRouting(admin, request, readers);
+        memory.accept(OriginalRecords.CACHE_BYTES + ReplaySender.BATCH_BYTES);
+        routing = new ReplayRouting(admin, request, readers, memory);
         journal = new ReplayJournal(admin, readers.lookups, request.journal(), existing(request.topic()), memory);
     }
 

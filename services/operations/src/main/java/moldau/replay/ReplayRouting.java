@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Received;
@@ -25,11 +26,11 @@ final class ReplayRouting {
     private final PartitionerSurvey survey;
     private final Map<String, Finding> findings = new HashMap<>();
 
-    ReplayRouting(Admin admin, ReplayRequest request, Replay.Readers readers) {
+    ReplayRouting(Admin admin, ReplayRequest request, Replay.Readers readers, LongConsumer memory) {
         this.request = request;
         this.topics = new ReplayTargets(admin, request.journal());
         this.originals = new OriginalRecords(admin, readers.lookups());
-        this.committed = new CommittedOffsets(admin, readers.committed());
+        this.committed = new CommittedOffsets(admin, readers.committed(), memory);
         this.survey = new PartitionerSurvey(admin, readers.committed());
     }
 
@@ -55,7 +56,7 @@ final class ReplayRouting {
             case COMMITTED -> null;
             case UNDECIDED -> Remark.UNDECIDED;
             case UNREADABLE -> Remark.UNCHECKED;
-            case ABSENT -> originals.at(record.letter()) == null ? Remark.UNCHECKED : Remark.ABORTED;
+            case ABSENT -> originals.isInLog(record.stored(), record.letter()) ? Remark.ABORTED : Remark.UNCHECKED;
         };
     }
 
@@ -64,6 +65,8 @@ final class ReplayRouting {
         DeadLetter letter = record.letter();
         if (letter == null || record.original() != null) return record.content().timestampMs();
         if (letter.timestampMs() >= 0) return letter.timestampMs();
+        // Streams and Connect, which name no group, give a dead letter the timestamp of its record.
+        if (letter.group() == null) return record.stored().timestampMs();
         Received original = topics.exists(letter.origin()) ? originals.find(record.stored(), letter) : null;
         return original == null ? -1 : original.timestampMs();
     }
