@@ -68,11 +68,12 @@ final class TopicApi {
                 : groups.groups().stream().map(GroupView.Row::name).collect(Collectors.toSet());
         Map<TopicPartition, Long> firstOffsets = starts(view);
         boolean isRestricted = view.topics().isEmpty() && cluster.isRestricted();
+        boolean knowsReaders = knowsReaders(groups);
         call.json(json -> {
             json.writeStartObject();
             json.writeNumberProperty("at", view.atMs());
             json.writeBooleanProperty("restricted", isRestricted);
-            json.writeBooleanProperty("readersKnown", groups != null);
+            json.writeBooleanProperty("readersKnown", knowsReaders);
             json.writeArrayPropertyStart("quiet");
             // All topics without traffic share this one trend line.
             for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
@@ -176,6 +177,11 @@ final class TopicApi {
         return found;
     }
 
+    /// A topic may have readers that ACLs hide from the caller.
+    private boolean knowsReaders(GroupView groups) {
+        return groups != null && !Boolean.TRUE.equals(views.unlessOutage(cluster::isRestricted));
+    }
+
     private record Bounds(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
 
     private void describe(Call call) throws IOException {
@@ -190,13 +196,14 @@ final class TopicApi {
         List<DescribeConfigsResponse.Config> configs = settings(name);
         GroupView groups = views.groupsSoon();
         Reader reader = readers(groups).getOrDefault(name, Reader.NOBODY);
+        boolean knowsReaders = knowsReaders(groups);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
             json.writeNumberProperty("rate", view.rate(topic));
             json.writeNumberProperty("bytes", view.size(name).bytes());
             json.writeNumberProperty("remoteBytes", view.size(name).remoteBytes());
-            json.writeBooleanProperty("readersKnown", groups != null);
+            json.writeBooleanProperty("readersKnown", knowsReaders);
             json.writeArrayPropertyStart("readers");
             for (String each : reader.groups) json.writeString(each);
             json.writeEndArray();

@@ -76,7 +76,7 @@ function drawBackups({ denied, location, intervalMs, backups, failure, isRunning
   $('schedule').textContent = location ? `every ${span(intervalMs)} to ${location}` : '';
   if (denied || !location) {
     const why = denied
-      ? 'You need the Describe permission on the cluster to see backups.'
+      ? 'A node’s own console shows its backups to users with the Describe permission on the cluster.'
       : 'This node has no backup schedule. Set moldau.backup.to, or run moldau backup yourself.';
     return redraw($('backups'), h('p.faint', {}, why));
   }
@@ -100,10 +100,10 @@ function drawBackups({ denied, location, intervalMs, backups, failure, isRunning
 
 let watchesBackups = false;
 frame('recovery', (summary) => {
-  // Only a node has a backup schedule, and the demo's console is not part of a node.
+  // The summary names no node if the console is not part of one, or if the user may not describe the cluster.
   if (watchesBackups) return;
   watchesBackups = true;
-  if (summary.node === undefined) drawBackups({});
+  if (summary.node === undefined) drawBackups({ denied: true });
   else watch('/api/backups', EVERY_MS, drawBackups);
 });
 const look = watch('/api/deleted-topics', EVERY_MS, ({ topics }) =>

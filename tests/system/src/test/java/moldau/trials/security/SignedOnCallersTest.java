@@ -109,8 +109,9 @@ class SignedOnCallersTest {
         assertEquals(400, node.call(token(600), "/api/rules", rule.formatted(Vendor.KUBERNETES.user)).statusCode());
         body(node.call(token(600), "/api/rules", rule.formatted("bob"), "X-Forwarded-For", "192.0.2.1, 192.0.2.7"));
 
-        List<AuditLine> changes =
-                node.stopAndAudit("alice").stream().filter(it -> it.isChange() && it.isSuccess()).toList();
+        List<AuditLine> all = node.stopAndAudit("alice");
+        assertEquals(1, all.stream().filter(it -> it.operation().equals("POST /api/rules") && it.isSuccess()).count());
+        List<AuditLine> changes = all.stream().filter(it -> it.isChange() && it.isSuccess()).toList();
         assertEquals(List.of("console 192.0.2.7"), changes.stream().map(it -> it.service() + " " + it.from()).toList());
         assertTrue(changes.getFirst().details().contains("User:bob"), changes::toString);
     }
