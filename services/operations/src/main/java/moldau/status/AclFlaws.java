@@ -1,6 +1,5 @@
 package moldau.status;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,8 +7,6 @@ import java.util.function.Supplier;
 import moldau.base.Addresses;
 import moldau.base.Printable;
 import moldau.client.Admin;
-import moldau.client.Refused;
-import moldau.client.Unreachable;
 import moldau.wire.acl.PrincipalName;
 
 /// Finds out whether an ACL can match any client. Brokers store one that cannot, as Apache Kafka does, and a deny ACL
@@ -38,17 +35,7 @@ public final class AclFlaws {
     }
 
     public static AclFlaws of(Admin admin) {
-        return new AclFlaws(() -> {
-            var settings = new HashMap<String, String>();
-            try {
-                admin.describeCluster().brokers().stream().findFirst().ifPresent(broker ->
-                        admin.configs(Admin.BROKER, Integer.toString(broker.brokerId()), null)
-                                .forEach(each -> settings.put(each.name(), String.valueOf(each.value()))));
-            } catch (Refused | Unreachable _) {
-                // Whoever manages ACLs need not be allowed to read settings.
-            }
-            return settings;
-        });
+        return new AclFlaws(() -> AnyBroker.settings(admin));
     }
 
     /// Returns why an ACL for this principal and host would match no client, if that is so. May block.

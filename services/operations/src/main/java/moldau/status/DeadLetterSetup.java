@@ -12,9 +12,31 @@ import moldau.wire.Errors;
 /// is configured, because the topic may be created or altered later, and the required name prefix may change too.
 public final class DeadLetterSetup {
     public static final String TOPIC = "errors.deadletterqueue.topic.name";
-    private static final String ENABLE = "errors.deadletterqueue.group.enable";
+    public static final String ENABLE = "errors.deadletterqueue.group.enable";
     private static final String PREFIX = "errors.deadletterqueue.topic.name.prefix";
     private static final String DEFAULT_PREFIX = "dlq.";
+
+    /// Whether a topic takes dead letters.
+    public enum TopicState {
+        ENABLED, NOT_ENABLED, MISSING;
+
+        /// @throws Refused if the caller may not describe the topic or its settings
+        public static TopicState of(Admin admin, String topic) {
+            if (admin.topic(topic) == null) return MISSING;
+            return setting(admin, Admin.TOPIC, topic, ENABLE).equalsIgnoreCase("false") ? NOT_ENABLED : ENABLED;
+        }
+
+        /// Returns a warning about a dead-letter topic in this state, or null.
+        public String flaw(String topic) {
+            return switch (this) {
+                case ENABLED -> null;
+                case NOT_ENABLED -> "Failed jobs are discarded, because the topic " + topic + " lacks " + ENABLE
+                        + "=true.";
+                case MISSING -> "The dead-letter topic " + topic + " does not exist. Unless the brokers are set to"
+                        + " create it, failed jobs are discarded. Create it with " + ENABLE + "=true.";
+            };
+        }
+    }
 
     private DeadLetterSetup() {}
 
@@ -27,13 +49,7 @@ public final class DeadLetterSetup {
             // The prefix is read from the group's coordinator, because any other broker may be down while the group can
             // still be described.
             String ofName = flawOfName(admin, topic, () -> admin.groups().coordinator(group).nodeId());
-            if (ofName != null) return ofName;
-            if (admin.topic(topic) == null) {
-                return "The dead-letter topic " + topic + " does not exist. Unless the brokers are set to create it,"
-                        + " failed jobs are discarded. Create it with " + ENABLE + "=true.";
-            }
-            return !setting(admin, Admin.TOPIC, topic, ENABLE).equalsIgnoreCase("false") ? null
-                    : "Failed jobs are discarded, because the topic " + topic + " lacks " + ENABLE + "=true.";
+            return ofName != null ? ofName : TopicState.of(admin, topic).flaw(topic);
         } catch (Refused refused) {
             return refused.code() != Errors.INVALID_TOPIC_EXCEPTION ? null
                     : "Failed jobs are discarded, because " + TOPIC + " is not a valid topic name.";

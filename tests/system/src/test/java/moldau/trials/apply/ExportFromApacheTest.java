@@ -128,7 +128,7 @@ class ExportFromApacheTest {
                     "-X", "sasl.jaas.config=" + SCRAM + " username=\"alice\" password=\"secret\";"));
             assertTrue(apply(0, apache.bootstrap(), file).contains("cannot be compared"));
             // The broker keeps records for two days, which a topic's description does not tell.
-            assertTrue(apply(1, apache.bootstrap(), "topics: {010: }").contains("WOULD_DELETE_DATA"));
+            assertTrue(apply(1, apache.bootstrap(), "topics: {010: {replicas: 1}}").contains("WOULD_DELETE_DATA"));
             assertTrue(apply(1, apache.bootstrap(), "schemas: {compatibility: full}").contains("--registry"));
             String changed = exported.replace("partitions: 3", "partitions: 4").replace("'no'", "'yes'")
                     .replace("earliest", "latest").replace("12.5", "50").replace("bob", "carol");

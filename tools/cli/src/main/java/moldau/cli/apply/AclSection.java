@@ -1,6 +1,7 @@
 package moldau.cli.apply;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -92,25 +93,52 @@ final class AclSection implements FileSection {
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+    public void checkOwnedBy(Ownership owned) {
+        acls.forEach((acl, at) ->
+                Ownership.check(owned.hasAcl(acl) || owned.hasPrincipal(acl.principal()), at, "this ACL"));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
         Links links = cluster.admin().links();
         Set<Acl> existing = read(cluster);
         List<Acl> missing = acls.keySet().stream().filter(each -> !existing.contains(each)).toList();
         if (!missing.isEmpty() && !Rules.areObeyed(links)) {
             throw section.problem("the cluster takes no ACLs, because its nodes have no authorizer.class.name");
         }
-        AclFlaws flaws = AclFlaws.of(cluster.admin());
+        var flaws = new AclFlaws(draft::brokerSettings);
         for (Acl each : missing) {
             flaws.find(each.principal(), each.host()).ifPresent(flaw -> {
                 if (flaw.isCertain()) throw acls.get(each).problem(flaw.text());
                 cluster.warnings().accept("line " + acls.get(each).line() + ": " + flaw.text());
             });
         }
-        List<Acl> surplus = existing.stream().filter(each -> prunes && !acls.containsKey(each)).toList();
+        List<Acl> surplus = draft.prunes ? surplus(draft, existing) : List.of();
+        var after = new HashSet<>(existing);
+        after.addAll(missing);
+        surplus.forEach(after::remove);
+        draft.acls = new PlanDraft.AclChange(section, existing, after);
         // New ACLs come first, so that a client whose ACL is replaced is never without one.
         return Stream.concat(steps("+", missing, some -> Rules.add(links, some)),
                         steps("-", surplus, some -> Rules.remove(links, some.stream().map(Rules::only).toList())))
                 .map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
+    }
+
+    private List<Acl> surplus(PlanDraft draft, Set<Acl> existing) {
+        Ownership owned = draft.owned;
+        Set<String> principals = acls.keySet().stream().map(Acl::principal).collect(Collectors.toSet());
+        Set<Acl.Pattern> resources = acls.keySet().stream().map(Acl::pattern).collect(Collectors.toSet());
+        List<Acl> unlisted = existing.stream().filter(each -> !acls.containsKey(each)).toList();
+        for (Acl each : unlisted) {
+            if (owned.isEverything() && !principals.contains(each.principal()) && !resources.contains(each.pattern())) {
+                draft.warn("pruning revokes ACLs of " + each.principal() + ", whom the file does not name; if the"
+                        + " cluster has several files, give each the section " + Ownership.KEY);
+            } else if (!owned.hasAcl(each) && owned.hasPrincipal(each.principal())) {
+                draft.warn("an ACL outside of the file's prefixes is not pruned: " + Rules.text(each));
+            }
+        }
+        return unlisted.stream().filter(owned::hasAcl).toList();
     }
 
     private Stream<PlannedChange> steps(String sign, List<Acl> all, Consumer<List<Acl>> request) {
@@ -118,7 +146,7 @@ final class AclSection implements FileSection {
                 some.stream().map(each -> sign + " ACL: " + Rules.text(each)).toList(), () -> request.accept(some)));
     }
 
-    private static Set<Acl> read(TargetCluster cluster) {
+    static Set<Acl> read(TargetCluster cluster) {
         return cluster.read(StateKind.ACLS).acls().stream()
                 .map(it -> new Acl((byte) it.resourceType(), it.resourceName(), (byte) it.patternType(),
                         it.principal(), it.host(), (byte) it.operation(), (byte) it.permission()))

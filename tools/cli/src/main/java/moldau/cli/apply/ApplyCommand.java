@@ -5,7 +5,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +31,7 @@ public final class ApplyCommand {
         Arguments given = Session.read(terminal, RegistryOption.addTo(
                 Session.grammar("moldau apply [FILE] [--dry-run] [--prune] [--allow-data-loss] [--export]"))
                 .flag("--dry-run", "show and validate the plan, and change nothing")
-                .flag("--prune", "delete what the file's sections do not list")
+                .flag("--prune", "delete what the file owns and its sections do not list")
                 .flag(ApplyRun.DATA_LOSS_FLAG, "allow changes that can delete data, such as a shorter retention")
                 .flag(EXPORT, "write the cluster's state to a new FILE, or to standard output"), words);
         if (given == null) return Exit.OK;
@@ -79,12 +78,9 @@ public final class ApplyCommand {
     }
 
     private static int connect(Terminal terminal, Arguments given, Consumer<TargetCluster> work) {
-        // A run computes its plan several times, so repeated warnings are suppressed.
-        var told = new HashSet<String>();
         return Session.run(terminal, given, null, clients -> {
-            work.accept(new TargetCluster(clients, RegistryOption.open(terminal, given, clients), warning -> {
-                if (told.add(warning)) terminal.err().println("warning " + Printable.escape(warning));
-            }));
+            work.accept(new TargetCluster(clients, RegistryOption.open(terminal, given, clients),
+                    TargetCluster.once(warning -> terminal.err().println("warning " + Printable.escape(warning)))));
             return Exit.OK;
         });
     }

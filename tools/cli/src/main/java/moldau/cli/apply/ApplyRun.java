@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -25,6 +26,9 @@ final class ApplyRun {
 
     enum Choice { DRY_RUN, PRUNE, ALLOW_DATA_LOSS }
 
+    /// @param losses those of single steps, and those of the steps together
+    private record Validated(List<PlannedChange> steps, List<FileProblem> losses) {}
+
     private final ClusterFile file;
     private final TargetCluster cluster;
     private final Set<Choice> choices;
@@ -42,10 +46,11 @@ final class ApplyRun {
     /// @return a line that sums up the run
     /// @throws Failure with the cluster's refusal as its cause, if there was one
     String run() {
-        List<PlannedChange> plan = validatedPlan();
+        Validated validated = validatedPlan();
+        List<PlannedChange> plan = validated.steps;
         if (plan.isEmpty()) return "no changes";
         plan.forEach(step -> step.lines().forEach(each -> out.accept(Printable.escape(each))));
-        guardData(plan);
+        guardData(validated.losses);
         String count = size(plan) + (size(plan) == 1 ? " change" : " changes");
         if (choices.contains(Choice.DRY_RUN)) return count + " planned, none made";
         carryOut(plan);
@@ -53,35 +58,43 @@ final class ApplyRun {
         return count + " made";
     }
 
-    private List<PlannedChange> plan() {
-        return file.sections().stream()
-                .flatMap(each -> each.plan(cluster, choices.contains(Choice.PRUNE)).stream()).toList();
+    private PlanDraft newDraft() {
+        return new PlanDraft(cluster, file.owned(), choices.contains(Choice.PRUNE));
     }
 
-    private List<PlannedChange> validatedPlan() {
+    private List<PlannedChange> plan(PlanDraft draft) {
+        return file.sections().stream().flatMap(each -> each.plan(draft).stream()).toList();
+    }
+
+    private Validated validatedPlan() {
         long deadlineMs = links.nowMs() + PROPAGATION_MS;
         while (true) {
             try {
-                List<PlannedChange> plan = plan();
-                plan.forEach(ApplyRun::validate);
-                return plan;
+                PlanDraft draft = newDraft();
+                List<PlannedChange> plan = plan(draft);
+                plan.forEach(this::validate);
+                LockoutCheck.check(draft);
+                return new Validated(plan, Stream.concat(plan.stream().flatMap(each -> each.losses().stream()),
+                        new DeadLetterCheck(draft).losses().stream()).toList());
             } catch (FileProblem e) {
                 if (!ClusterRefusals.isRace(e.getCause()) || !pause(deadlineMs)) throw e.failure(file.name());
             }
         }
     }
 
-    private static void validate(PlannedChange step) {
+    private void validate(PlannedChange step) {
         try {
             step.check().run();
         } catch (Refused e) {
-            throw step.problem(e);
+            // Brokers validate a change only for somebody who may make it, and a reviewer may only read.
+            if (!choices.contains(Choice.DRY_RUN) || !ClusterRefusals.lacksPermission(e)) throw step.problem(e);
+            cluster.warnings().accept(step.at().problem("the cluster has not validated this change, because you lack"
+                    + " the permission to make it").text(file.name()));
         }
     }
 
-    private void guardData(List<PlannedChange> plan) {
-        List<String> losses =
-                plan.stream().flatMap(each -> each.losses().stream()).map(each -> each.text(file.name())).toList();
+    private void guardData(List<FileProblem> found) {
+        List<String> losses = found.stream().map(each -> each.text(file.name())).toList();
         if (losses.isEmpty() || choices.contains(Choice.ALLOW_DATA_LOSS)) {
             losses.forEach(cluster.warnings());
             return;
@@ -124,7 +137,8 @@ final class ApplyRun {
         while (true) {
             Failure failure;
             try {
-                Optional<PlannedChange> left = plan().stream().filter(PlannedChange::isVerifiable).findFirst();
+                Optional<PlannedChange> left =
+                        plan(newDraft()).stream().filter(PlannedChange::isVerifiable).findFirst();
                 if (left.isEmpty()) return;
                 failure = unfinished(left.get().at().problem("the cluster still differs, perhaps because somebody"
                         + " else is changing it: " + left.get().lines().getFirst()).text(file.name()));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -22,7 +23,7 @@ import moldau.wire.inventory.StateKind;
 /// A file that says what a cluster should have. It has passed all checks that need no cluster.
 ///
 /// @param sections in the order of [StateKind], so ACLs are applied last
-record ClusterFile(String name, List<FileSection> sections) {
+record ClusterFile(String name, Ownership owned, List<FileSection> sections) {
     static final String STANDARD_STREAM = "-";
 
     private record SectionFormat(String key, BiFunction<YamlValue, FileInputs, FileSection> reader,
@@ -61,13 +62,22 @@ record ClusterFile(String name, List<FileSection> sections) {
 
     static ClusterFile parse(String name, String text, FileInputs inputs) {
         try {
-            YamlValue root = YamlReader.read(text).withKeys(FORMATS.stream().map(SectionFormat::key).toList());
+            YamlValue root = YamlReader.read(text).withKeys(
+                    Stream.concat(Stream.of(Ownership.KEY), FORMATS.stream().map(SectionFormat::key)).toList());
+            Ownership owned = root.find(Ownership.KEY).map(Ownership::read).orElse(Ownership.EVERYTHING);
             // A heading with nothing under it counts as absent, so that it prunes nothing.
-            return new ClusterFile(name, FORMATS.stream().flatMap(format -> root.find(format.key).stream()
-                    .filter(each -> !each.isBlank()).map(each -> format.reader.apply(each, inputs))).toList());
+            List<FileSection> sections = FORMATS.stream().flatMap(format -> root.find(format.key).stream()
+                    .filter(each -> !each.isBlank()).map(each -> format.reader.apply(each, inputs))).toList();
+            sections.forEach(each -> each.checkOwnedBy(owned));
+            return new ClusterFile(name, owned, sections);
         } catch (FileProblem e) {
             throw e.failure(name);
         }
+    }
+
+    Set<String> topicNames() {
+        for (FileSection each : sections) if (each instanceof TopicSection topics) return topics.names();
+        return Set.of();
     }
 
     /// Returns the cluster's state as YAML. Clusters with the same state give identical text.
@@ -75,7 +85,8 @@ record ClusterFile(String name, List<FileSection> sections) {
         var parts = new StringJoiner("\n");
         for (SectionFormat each : FORMATS) {
             try {
-                parts.add(YamlWriter.write(Map.of(each.key, each.exporter.apply(cluster))));
+                cluster.unlessDenied("the file has no " + each.key, () -> each.exporter.apply(cluster))
+                        .ifPresent(section -> parts.add(YamlWriter.write(Map.of(each.key, section))));
             } catch (Refused e) {
                 if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
                 cluster.warnings().accept("the file has no " + each.key + ", because the brokers cannot list them");

@@ -11,9 +11,15 @@ final class ClusterRefusals {
     private ClusterRefusals() {}
 
     static boolean isDenial(Throwable refusal) {
-        return refusal instanceof RegistryError it && (it.status() == 401 || it.status() == 403)
+        return lacksPermission(refusal) || refusal instanceof RegistryError it && it.status() == 401
+                || hasCode(refusal, Errors.SASL_AUTHENTICATION_FAILED);
+    }
+
+    /// Whether the user has logged in, and may not do this.
+    static boolean lacksPermission(Throwable refusal) {
+        return refusal instanceof RegistryError it && it.status() == 403
                 || hasCode(refusal, Errors.CLUSTER_AUTHORIZATION_FAILED, Errors.TOPIC_AUTHORIZATION_FAILED,
-                        Errors.GROUP_AUTHORIZATION_FAILED, Errors.SASL_AUTHENTICATION_FAILED);
+                        Errors.GROUP_AUTHORIZATION_FAILED);
     }
 
     /// Whether somebody else may just have made the same change.

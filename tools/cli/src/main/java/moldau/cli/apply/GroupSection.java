@@ -5,14 +5,15 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import moldau.backup.BackupFailure;
 import moldau.backup.Inventory;
+import moldau.broker.config.ConfigSource;
+import moldau.client.Admin;
 import moldau.client.Unreachable;
 import moldau.registry.json.PlainJson;
-import moldau.status.DeadLetterSetup;
-import moldau.wire.inventory.StateKind;
+import moldau.wire.inventory.CarriedSettings;
 
 /// The section `groups`: the settings of queues and other groups. Their offsets are never touched.
 final class GroupSection implements FileSection {
@@ -26,41 +27,66 @@ final class GroupSection implements FileSection {
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
-        Map<String, Map<String, String>> existing = read(cluster);
-        groups.forEach((name, settings) -> {
-            String flaw = DeadLetterSetup.flawOfName(cluster.admin(), settings.value(DeadLetterSetup.TOPIC));
-            if (flaw != null) cluster.warnings().accept("group " + name + ": " + flaw);
-        });
+    public void checkOwnedBy(Ownership owned) {
+        section.entries().forEach((name, at) -> Ownership.check(owned.hasName(name), at, "group " + name));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
+        Map<String, Map<String, String>> existing = !draft.prunes ? new TreeMap<>()
+                : read(cluster, name -> draft.owned.hasName(name) && !groups.containsKey(name));
+        groups.keySet().forEach(name -> existing.put(name, ownSettings(cluster.admin(), name)));
+        existing.values().removeIf(Map::isEmpty);
         var wanted = new LinkedHashMap<>(groups);
-        for (String name : prunes ? existing.keySet() : Set.<String>of()) {
+        for (String name : existing.keySet()) {
             var unlisted = new YamlValue(name, section.line(), null);
             wanted.putIfAbsent(name, new WantedSettings(SettingsOwner.GROUP, unlisted));
         }
+        draft.groups.putAll(wanted);
         var plan = new ArrayList<PlannedChange>();
         wanted.forEach((name, settings) ->
-                settings.plan(cluster.admin(), existing.getOrDefault(name, Map.of())).ifPresent(plan::add));
+                settings.plan(cluster, existing.getOrDefault(name, Map.of())).ifPresent(plan::add));
         if (plan.stream().allMatch(each -> each.losses().isEmpty())) return plan;
 
         // A group that does not exist yet has no queued records, so changing its settings cannot lose data.
         var known = new HashSet<>(existing.keySet());
-        try {
-            known.addAll(new Inventory(cluster.admin(), _ -> { }).groupNames());
-        } catch (BackupFailure _) {
-            throw new Unreachable("the groups cannot be listed, because a group coordinator is unavailable");
-        }
+        known.addAll(activeNames(cluster));
         return plan.stream().map(each -> known.contains(each.at().name()) ? each : each.losing(List.of())).toList();
     }
 
-    private static Map<String, Map<String, String>> read(TargetCluster cluster) {
+    /// Returns the groups that have settings of their own, as far as the user may see them.
+    static Map<String, Map<String, String>> read(TargetCluster cluster, Predicate<String> isWanted) {
         var found = new TreeMap<String, Map<String, String>>();
-        cluster.read(StateKind.GROUP_SETTINGS).settings().forEach(each -> found.put(each.group(), each.configs()));
+        for (String name : configuredNames(cluster).stream().filter(isWanted).toList()) {
+            cluster.unlessDenied("group " + name + " is left out", () -> ownSettings(cluster.admin(), name))
+                    .filter(own -> !own.isEmpty()).ifPresent(own -> found.put(name, own));
+        }
         return found;
+    }
+
+    static Map<String, String> ownSettings(Admin admin, String group) {
+        return CarriedSettings.values(admin.configs(Admin.GROUP, group, null).stream()
+                .filter(each -> each.configSource() == ConfigSource.GROUP.code())
+                .filter(each -> !SettingsOwner.isAutomatic(each.name())).toList());
+    }
+
+    private static List<String> configuredNames(TargetCluster cluster) {
+        return cluster.unlessDenied("groups that have never had a member cannot be listed",
+                () -> cluster.admin().configured(Admin.GROUP)).orElseGet(() -> activeNames(cluster));
+    }
+
+    private static List<String> activeNames(TargetCluster cluster) {
+        try {
+            return new Inventory(cluster.admin(), _ -> { }).groupNames();
+        } catch (BackupFailure _) {
+            throw new Unreachable("the groups cannot be listed, because a group coordinator is unavailable");
+        }
     }
 
     static Object export(TargetCluster cluster) {
         var exported = new TreeMap<String, Object>();
-        read(cluster).forEach((name, own) ->
+        read(cluster, _ -> true).forEach((name, own) ->
                 exported.put(name, PlainJson.object(WantedSettings.KEY, SettingsOwner.GROUP.export(own))));
         return exported;
     }

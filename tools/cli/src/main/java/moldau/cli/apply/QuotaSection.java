@@ -65,11 +65,18 @@ final class QuotaSection implements FileSection {
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+    public void checkOwnedBy(Ownership owned) {
+        quotas.forEach((entity, it) -> Ownership.check(owned.hasQuota(entity), it.at, "the quota of " + text(entity)));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
         var existing = new LinkedHashMap<Map<String, String>, Map<String, Double>>();
         read(cluster).forEach(each -> existing.put(each.entity(), each.limits()));
         var wanted = new LinkedHashMap<>(quotas);
-        if (prunes) existing.keySet().forEach(each -> wanted.putIfAbsent(each, new Declared(section, Map.of())));
+        existing.keySet().stream().filter(each -> draft.prunes && draft.owned.hasQuota(each))
+                .forEach(each -> wanted.putIfAbsent(each, new Declared(section, Map.of())));
         var plan = new ArrayList<PlannedChange>();
         wanted.forEach((entity, it) -> {
             Map<String, Double> now = existing.getOrDefault(entity, Map.of());

@@ -137,9 +137,12 @@ final class SchemaRehearsal {
         }).toList());
     }
 
-    void deleteUnlisted(YamlValue at) {
+    void deleteUnlisted(YamlValue at, Ownership owned, SparedTopics spared) {
         var left = new ArrayList<>(copy.names(false));
-        left.removeAll(scopes.keySet());
+        left.removeIf(each -> scopes.containsKey(each) || !owned.hasName(each));
+        for (String each : copy.names(false)) {
+            if (!scopes.containsKey(each) && spared.usesSubject(each)) keep(each, left);
+        }
         while (!left.isEmpty()) {
             // Unreferenced subjects are deleted first. If there is none, the simulated deletion fails with an error
             // that names the reference.
@@ -149,6 +152,16 @@ final class SchemaRehearsal {
             rehearse(at, () -> Deletions.subject(copy, subject, false));
             plan.add(PlannedChange.of(at, List.of("- subject " + subject), () -> registry.delete(subject, null, false))
                     .losing("subject " + subject + " is not listed, and is soft-deleted"));
+        }
+    }
+
+    /// Takes a subject out of `unlisted`, together with those that it refers to.
+    private void keep(String subject, List<String> unlisted) {
+        if (!unlisted.remove(subject)) return;
+        cluster.warnings().accept("subject " + subject + " is not pruned, because a topic that pruning keeps needs it");
+        for (SubjectVersion version : copy.versions(subject, false)) {
+            version.definition().references()
+                    .forEach(use -> keep(SubjectNames.in(version.context(), use.subject()), unlisted));
         }
     }
 

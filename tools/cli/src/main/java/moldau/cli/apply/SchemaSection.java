@@ -47,11 +47,22 @@ final class SchemaSection implements FileSection {
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+    public void checkOwnedBy(Ownership owned) {
+        scopes.forEach((name, scope) -> {
+            if (!name.equals(SubjectNames.ALL)) Ownership.check(owned.hasName(name), scope.at, "subject " + name);
+        });
+        section.find(COMPATIBILITY)
+                .ifPresent(at -> Ownership.check(owned.isEverything(), at, "the level of the whole registry"));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
         var rehearsal = new SchemaRehearsal(cluster, scopes);
         scopes.keySet().forEach(rehearsal::setLevel);
         scopes.keySet().forEach(rehearsal::registerAll);
-        if (prunes) section.find(SUBJECTS).filter(YamlValue::isMap).ifPresent(rehearsal::deleteUnlisted);
+        section.find(SUBJECTS).filter(at -> draft.prunes && at.isMap())
+                .ifPresent(at -> rehearsal.deleteUnlisted(at, draft.owned, SparedTopics.of(cluster.admin())));
         if (!rehearsal.plan().isEmpty() && cluster.registry().isLocal() && BrokerVendor.isOtherKafka(cluster.admin())) {
             throw section.problem("these brokers have no built-in schema registry: name one with --registry");
         }

@@ -7,29 +7,60 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import moldau.broker.config.BrokerSettings;
 import moldau.cli.stream.InternalTopics;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.message.DescribeConfigsResponse;
 
 /// Finds the topics that programs create for their own state. Nobody lists these in a file, so `--prune` keeps them.
 /// They are recognized by their names, because the group of a stopped program may have expired.
 final class SparedTopics {
-    private static final Pattern OF_OTHER_TOOLS = Pattern.compile("(__|_confluent|_redpanda).*");
+    private static final Pattern OF_OTHER_TOOLS = Pattern.compile(
+            "(__|_confluent|_redpanda).*|.*[._-]replays|.*schema[._-]?history.*");
+    /// MirrorMaker's separator can be set, and its `heartbeats` count only beside one of these topics.
+    private static final Pattern OF_MIRROR_MAKER = Pattern.compile("(mm2-.*|.*[._-]checkpoints)[._-]+internal");
+    private static final Pattern HEARTBEATS = Pattern.compile("(.*[._-])?heartbeats");
+    private static final String MIRROR = "moldau.mirror";
     /// Connect's three topics have names that differ only in this word.
     private static final Pattern OF_CONNECT = Pattern.compile("(?i)(.*)(config|offset|status)(?:e?s)?(.*)");
     private static final int CONNECT_TOPICS = 3;
 
-    private SparedTopics() {}
+    private final Admin admin;
+    private final Set<String> topics;
+    private final Set<String> spared;
 
-    static Set<String> among(Set<String> topics, Admin admin) {
-        var spared = new HashSet<>(ofConnect(topics));
+    private SparedTopics(Admin admin, Set<String> topics) {
+        this.admin = admin;
+        this.topics = topics;
+        spared = new HashSet<>(topics.stream().filter(OF_MIRROR_MAKER.asMatchPredicate()).toList());
+        if (!spared.isEmpty()) spared.addAll(topics.stream().filter(HEARTBEATS.asMatchPredicate()).toList());
+        spared.addAll(ofConnect(topics));
         spared.addAll(ofWarnings(admin));
         for (String each : topics) {
             if (InternalTopics.isInternal(each) || OF_OTHER_TOOLS.matcher(each).matches()) spared.add(each);
         }
-        return spared;
+    }
+
+    static SparedTopics of(Admin admin) {
+        return new SparedTopics(admin, admin.topics().stream().map(each -> each.name()).collect(Collectors.toSet()));
+    }
+
+    boolean contains(String topic) {
+        return spared.contains(topic);
+    }
+
+    /// Whether a subject is named after a spared or mirrored topic, as in `TOPIC-value` or `TOPIC-RECORD`.
+    boolean usesSubject(String subject) {
+        String topic = subject.replaceFirst("^:[^:]*:", "").replaceFirst("-[^-]*$", "");
+        return contains(topic) || topics.contains(topic) && isMirrored(
+                admin.configs(Admin.TOPIC, List.of(topic), List.of(MIRROR)).getOrDefault(topic, List.of()));
+    }
+
+    static boolean isMirrored(List<DescribeConfigsResponse.Config> settings) {
+        return !CarriedSettings.values(settings).getOrDefault(MIRROR, "").isEmpty();
     }
 
     private static List<String> ofConnect(Set<String> topics) {

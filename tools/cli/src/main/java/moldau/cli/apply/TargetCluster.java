@@ -1,21 +1,35 @@
 package moldau.cli.apply;
 
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import moldau.backup.ClusterState;
 import moldau.backup.Inventory;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.inventory.StateKind;
+import moldau.wire.sasl.Jaas;
 
 /// The cluster that a file is applied to or exported from.
 ///
 /// @param warnings receives the warnings for the operator
 record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<String> warnings) {
+    /// Suppresses repeated warnings, because a run computes its plan several times.
+    static Consumer<String> once(Consumer<String> warnings) {
+        var told = new HashSet<String>();
+        return warning -> {
+            if (told.add(warning)) warnings.accept(warning);
+        };
+    }
+
     Admin admin() {
         return clients.admin();
     }
@@ -25,11 +39,37 @@ record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<S
         return new Inventory(admin(), _ -> { }).read(Set.of(kind));
     }
 
+    /// Returns what `reading` returns. If the user lacks the permission, it warns of the consequence instead.
+    <T> Optional<T> unlessDenied(String consequence, Supplier<T> reading) {
+        try {
+            return Optional.of(reading.get());
+        } catch (Refused | RegistryError e) {
+            if (!ClusterRefusals.lacksPermission(e)) throw e;
+            warnings.accept(consequence + ", because you lack the permission");
+            return Optional.empty();
+        }
+    }
+
+    /// Whether the caller has this permission on the cluster, or the broker does not say.
+    boolean may(AclOperation operation) {
+        int operations = admin().describeCluster(false, true).clusterAuthorizedOperations();
+        return operations == Integer.MIN_VALUE || (operations & 1 << operation.code()) != 0;
+    }
+
+    /// Returns the caller's user name, or null if only the broker knows it, as with a certificate or a token.
+    String loginName() {
+        Map<String, String> login = clients.settings();
+        String protocol = login.getOrDefault("security.protocol", "PLAINTEXT").strip();
+        if (protocol.equalsIgnoreCase("PLAINTEXT")) return "ANONYMOUS";
+        if (protocol.equalsIgnoreCase("SSL") || !(login.get("sasl.jaas.config") instanceof String jaas)) return null;
+        Map<String, String> options = Jaas.entry(jaas).options();
+        return options.containsKey("tokenauth") ? null : options.get("username");
+    }
+
     /// Checks for the `Alter` permission on the cluster, because requests that change users and ACLs have no
     /// validate-only mode.
     void checkMayAlter() {
-        int operations = admin().describeCluster(false, true).clusterAuthorizedOperations();
-        if (operations == Integer.MIN_VALUE || (operations & 1 << AclOperation.ALTER.code()) != 0) return;
+        if (may(AclOperation.ALTER)) return;
         throw new Refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "users and ACLs", "they need Alter on the cluster");
     }
 }

@@ -18,8 +18,8 @@ import moldau.backup.Inventory;
 import moldau.backup.Manifest;
 import moldau.client.Admin;
 import moldau.registry.json.PlainJson;
+import moldau.replay.ReplayRequest;
 import moldau.state.cluster.TopicNames;
-import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.MetadataResponse;
 
 /// The section `topics`.
@@ -29,9 +29,10 @@ final class TopicSection implements FileSection {
     /// Marks an omitted partition count or replication factor. A new topic then gets the cluster's default, and an
     /// existing topic keeps its value.
     private static final int UNSTATED = -1;
+    private static final String MIN_ISR = "min.insync.replicas";
     private static final int TOPICS_PER_REQUEST = 500;
     /// Moldau creates these itself, with the settings that they need.
-    private static final Pattern INTERNAL = Pattern.compile("_schemas|_replays"
+    private static final Pattern INTERNAL = Pattern.compile("_schemas"
             + "|__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|cluster_metadata)");
 
     private record Declared(YamlValue at, int partitions, int replicas, WantedSettings settings) {}
@@ -56,46 +57,92 @@ final class TopicSection implements FileSection {
                     at.find(REPLICAS).map(it -> it.integer(1, Short.MAX_VALUE)).orElse(UNSTATED),
                     new WantedSettings(SettingsOwner.TOPIC, at)));
         });
+        if (topics.get(ReplayRequest.DEFAULT_JOURNAL) instanceof Declared journal
+                && !journal.settings.value("cleanup.policy").equals("compact")) {
+            throw journal.at.problem("the journal of replays needs 'cleanup.policy: compact'");
+        }
+    }
+
+    Set<String> names() {
+        return topics.keySet();
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
-        Admin admin = cluster.admin();
-        Map<String, Existing> existing = read(admin, name -> prunes || topics.containsKey(name));
-        Set<String> spared = prunes ? SparedTopics.among(existing.keySet(), admin) : Set.of();
+    public void checkOwnedBy(Ownership owned) {
+        topics.forEach((name, it) -> Ownership.check(owned.hasName(name), it.at, "topic " + name));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
+        Map<String, Existing> existing =
+                read(cluster, topics.keySet(), name -> draft.prunes && draft.owned.hasName(name));
         var plan = new ArrayList<PlannedChange>();
         topics.forEach((name, wanted) -> {
             if (existing.remove(name) instanceof Existing now) {
                 checkReplicas(wanted, now);
-                wanted.settings.plan(admin, now.topic.configs()).ifPresent(plan::add);
-                growth(admin, wanted, now).ifPresent(plan::add);
+                settings(draft, wanted, now).ifPresent(plan::add);
+                growth(cluster.admin(), wanted, now).ifPresent(plan::add);
             } else {
-                plan.add(creation(admin, wanted));
+                plan.add(creation(draft, wanted));
             }
         });
-        existing.forEach((name, now) -> {
-            assert prunes : name;
-            if (now.isMirrored) return;
-            if (spared.contains(name)) {
-                cluster.warnings().accept("topic " + name + " is not pruned, because a program seems to keep its state"
-                        + " there; moldau topic delete removes it");
-                return;
-            }
-            plan.add(PlannedChange.of(section, List.of("- topic " + name), () -> admin.deleteTopic(name))
-                    .losing("topic " + name + " is not listed, and is deleted with all records"));
-        });
+        existing.values().removeIf(Existing::isMirrored);
+        if (!existing.isEmpty()) plan.addAll(deletions(draft, existing.keySet()));
         return plan;
     }
 
-    private static PlannedChange creation(Admin admin, Declared wanted) {
+    private List<PlannedChange> deletions(PlanDraft draft, Set<String> unlisted) {
+        Admin admin = draft.cluster.admin();
+        SparedTopics spared = SparedTopics.of(admin);
+        var plan = new ArrayList<PlannedChange>();
+        for (String name : unlisted) {
+            assert draft.prunes && draft.owned.hasName(name) : name;
+            if (spared.contains(name)) {
+                draft.warn("topic " + name + " is not pruned, because a program seems to keep its state there;"
+                        + " moldau topic delete removes it");
+                continue;
+            }
+            draft.deletedTopics.add(name);
+            plan.add(PlannedChange.of(section, List.of("- topic " + name), () -> admin.deleteTopic(name))
+                    .losing("topic " + name + " is not listed, and is deleted with all records"));
+        }
+        return plan;
+    }
+
+    private static Optional<PlannedChange> settings(PlanDraft draft, Declared wanted, Existing now) {
+        // A file that only names a topic needs it to exist, and another file may give its settings.
+        if (wanted.at.entries().isEmpty() && !draft.prunes) return Optional.empty();
+        draft.topics.put(now.topic.name(), wanted.settings);
+        warnOfFewReplicas(draft, wanted, now.topic.replicas());
+        Optional<PlannedChange> change = wanted.settings.plan(draft.cluster, now.topic.configs());
+        if (change.isPresent() && wanted.at.find(WantedSettings.KEY).isEmpty() && !draft.prunes) {
+            draft.warn("topic " + now.topic.name() + " loses its settings, because its entry has none; an entry"
+                    + " with only the name keeps them");
+        }
+        return change;
+    }
+
+    private static void warnOfFewReplicas(PlanDraft draft, Declared wanted, int replicas) {
+        String minimum = wanted.settings.value(MIN_ISR);
+        if (minimum.isEmpty()) minimum = draft.brokerSettings().getOrDefault(MIN_ISR, "1");
+        if (replicas < 1 || Integer.parseInt(minimum) <= replicas) return;
+        draft.warn("topic " + wanted.at.name() + " has a replication factor of " + replicas + ", so " + MIN_ISR
+                + " of " + minimum + " cannot be met; older brokers then reject all writes with acks=all");
+    }
+
+    private static PlannedChange creation(PlanDraft draft, Declared wanted) {
+        draft.topics.put(wanted.at.name(), wanted.settings);
         var topic = new Admin.NewTopic(wanted.at.name(), wanted.partitions, (short) wanted.replicas,
-                wanted.settings.ofNew());
+                wanted.settings.ofNew(draft));
         var details = new StringJoiner(", ", ": ", "").setEmptyValue("");
         if (wanted.partitions != UNSTATED) details.add(PARTITIONS + " " + wanted.partitions);
         if (wanted.replicas != UNSTATED) details.add(REPLICAS + " " + wanted.replicas);
         topic.configs().forEach((key, value) -> details.add(key + " " + value));
-        return PlannedChange.validated(wanted.at, List.of("+ topic " + topic.name() + details),
-                validateOnly -> admin.createTopic(topic, validateOnly));
+        return PlannedChange.validated(wanted.at, List.of("+ topic " + topic.name() + details), validateOnly -> {
+            int replicas = draft.cluster.admin().createTopic(topic, validateOnly).replicationFactor();
+            if (validateOnly) warnOfFewReplicas(draft, wanted, Math.max(replicas, wanted.replicas));
+        });
     }
 
     private static void checkReplicas(Declared wanted, Existing now) {
@@ -117,18 +164,25 @@ final class TopicSection implements FileSection {
                 validateOnly -> admin.createPartitions(name, wanted.partitions, null, validateOnly)));
     }
 
-    private static Map<String, Existing> read(Admin admin, Predicate<String> isWanted) {
+    /// Reads the `needed` topics, and those of the others that the user may describe.
+    private static Map<String, Existing> read(TargetCluster cluster, Set<String> needed, Predicate<String> others) {
+        Admin admin = cluster.admin();
         var found = new TreeMap<String, Existing>();
-        Stream<MetadataResponse.Topic> listed = admin.topics().stream().filter(each ->
-                isWanted.test(each.name()) && !each.isInternal() && !INTERNAL.matcher(each.name()).matches());
+        Stream<MetadataResponse.Topic> listed = admin.topics().stream().filter(each -> needed.contains(each.name())
+                || others.test(each.name()) && !each.isInternal() && !INTERNAL.matcher(each.name()).matches()
+                        && !each.name().equals(ReplayRequest.DEFAULT_JOURNAL));
         for (var some : listed.gather(Gatherers.windowFixed(TOPICS_PER_REQUEST)).toList()) {
             var described = admin.configs(Admin.TOPIC, some.stream().map(MetadataResponse.Topic::name).toList());
             for (MetadataResponse.Topic each : some) {
                 // The batched call omits topics that it cannot describe. Describing such a topic alone throws the
                 // error.
-                var configs = described.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null));
+                var configs = described.computeIfAbsent(each.name(), name -> needed.contains(name)
+                        ? admin.configs(Admin.TOPIC, name, null)
+                        : cluster.unlessDenied("topic " + name + " is left out",
+                                () -> admin.configs(Admin.TOPIC, name, null)).orElse(null));
+                if (configs == null) continue;
                 found.put(each.name(), new Existing(Inventory.topic(each, configs), each.partitions().size(),
-                        !CarriedSettings.values(configs).getOrDefault("moldau.mirror", "").isEmpty()));
+                        SparedTopics.isMirrored(configs)));
             }
         }
         return found;
@@ -137,7 +191,7 @@ final class TopicSection implements FileSection {
     static Object export(TargetCluster cluster) {
         var exported = new TreeMap<String, Object>();
         var inherited = new TreeSet<String>();
-        read(cluster.admin(), _ -> true).forEach((name, it) -> {
+        read(cluster, Set.of(), _ -> true).forEach((name, it) -> {
             exported.put(name, PlainJson.object(PARTITIONS, it.partitions, REPLICAS, it.topic.replicas(),
                     WantedSettings.KEY, SettingsOwner.TOPIC.export(it.topic.configs())));
             it.topic.inherited().forEach((key, value) -> {

@@ -12,7 +12,6 @@ import moldau.base.settings.Secret;
 import moldau.cli.user.UserCommand;
 import moldau.client.Users;
 import moldau.wire.ScramMechanism;
-import moldau.wire.sasl.Jaas;
 
 /// The section `users`: SCRAM credentials.
 final class UserSection implements FileSection {
@@ -57,7 +56,13 @@ final class UserSection implements FileSection {
     }
 
     @Override
-    public List<PlannedChange> plan(TargetCluster cluster, boolean prunes) {
+    public void checkOwnedBy(Ownership owned) {
+        users.forEach((name, user) -> Ownership.check(owned.hasUser(name), user.at, "user " + name));
+    }
+
+    @Override
+    public List<PlannedChange> plan(PlanDraft draft) {
+        TargetCluster cluster = draft.cluster;
         Users client = cluster.admin().users();
         Map<String, Map<ScramMechanism, Integer>> existing = client.describe(List.of());
         var passwords = new PasswordComparison(cluster);
@@ -69,11 +74,12 @@ final class UserSection implements FileSection {
             wanted.forEach((mechanism, iterations) ->
                     upsertion(client, passwords, user, mechanism, now.get(mechanism), iterations).ifPresent(plan::add));
             now.keySet().stream().filter(each -> !wanted.containsKey(each))
-                    .forEach(each -> plan.add(removal(cluster, user.at, name, each)));
+                    .forEach(each -> plan.add(removal(draft, user.at, name, each)));
         });
         existing.forEach((name, now) -> {
-            if (!prunes || users.containsKey(name)) return;
-            now.keySet().forEach(each -> plan.add(removal(cluster, section, name, each)));
+            if (!draft.prunes || !draft.owned.hasUser(name) || users.containsKey(name)) return;
+            draft.deletedUsers.add(name);
+            now.keySet().forEach(each -> plan.add(removal(draft, section, name, each)));
         });
         return plan.stream().map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
     }
@@ -102,13 +108,13 @@ final class UserSection implements FileSection {
         };
     }
 
-    private static PlannedChange removal(TargetCluster cluster, YamlValue at, String name, ScramMechanism mechanism) {
+    private static PlannedChange removal(PlanDraft draft, YamlValue at, String name, ScramMechanism mechanism) {
         String credential = "the " + mechanism.saslName() + " credential of user " + name;
-        Map<String, String> login = cluster.clients().settings();
-        boolean isOwn = mechanism.saslName().equals(login.get("sasl.mechanism"))
-                && login.get("sasl.jaas.config") instanceof String jaas
-                && name.equals(Jaas.entry(jaas).options().get("username"));
+        TargetCluster cluster = draft.cluster;
+        boolean isOwn = mechanism.saslName().equals(cluster.clients().settings().get("sasl.mechanism"))
+                && name.equals(cluster.loginName());
         if (isOwn) throw at.problem(credential + " is not listed, but this command logs in with it");
+        draft.removedCredentials.add(new PlanDraft.Credential(at, name, mechanism));
         return PlannedChange.of(at, List.of("- user " + name + ": " + mechanism.saslName()),
                 () -> cluster.admin().users().remove(name, mechanism))
                 .losing(credential + " is not listed, and is deleted");

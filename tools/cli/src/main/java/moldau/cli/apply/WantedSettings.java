@@ -1,12 +1,15 @@
 package moldau.cli.apply;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.settings.Setting;
 import moldau.cli.terminal.Durations;
@@ -16,6 +19,13 @@ import moldau.client.Admin;
 /// The settings that a file gives one topic or group. All others go back to their defaults.
 final class WantedSettings {
     static final String KEY = "settings";
+
+    /// Kafka 4.0 has removed these settings of topics, so the export of an older cluster can have them.
+    private static final String TIME_DIFFERENCE = "message.timestamp.difference.max.ms";
+    private static final Set<String> REMOVED =
+            Set.of("message.format.version", "message.downconversion.enable", TIME_DIFFERENCE);
+    private static final List<String> TIME_LIMITS =
+            List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
     private final SettingsOwner owner;
     private final YamlValue at;
@@ -49,10 +59,33 @@ final class WantedSettings {
         return values.getOrDefault(key, "");
     }
 
+    /// Returns a problem at the line of this setting.
+    FileProblem problem(String key, String message) {
+        return entries.getOrDefault(key, at).problem(message);
+    }
+
     /// The settings of a topic that is to be created.
-    SortedMap<String, String> ofNew() {
+    SortedMap<String, String> ofNew(PlanDraft draft) {
         checkNames(Set.of());
-        return values;
+        return forCluster(draft.cluster, key -> draft.brokerSettings().containsKey("log." + key));
+    }
+
+    /// Leaves out the settings that the cluster no longer has, and sets their successors.
+    private SortedMap<String, String> forCluster(TargetCluster cluster, Predicate<String> isKnown) {
+        var wanted = new TreeMap<>(values);
+        for (String key : values.keySet()) {
+            if (!isRemoved(key) || isKnown.test(key)) continue;
+            String value = wanted.remove(key);
+            List<String> successors = key.equals(TIME_DIFFERENCE) ? TIME_LIMITS : List.of();
+            successors.forEach(each -> wanted.putIfAbsent(each, value));
+            cluster.warnings().accept("Kafka 4.0 has removed " + key + ", so it is "
+                    + (successors.isEmpty() ? "ignored" : "set as " + String.join(" and ", successors)));
+        }
+        return wanted;
+    }
+
+    private boolean isRemoved(String key) {
+        return owner == SettingsOwner.TOPIC && REMOVED.contains(key);
     }
 
     /// Rejects unknown setting names.
@@ -60,7 +93,7 @@ final class WantedSettings {
     /// @param described the names that the cluster reports, which may include another vendor's settings
     private void checkNames(Set<String> described) {
         for (YamlValue each : entries.values()) {
-            if (owner.table.has(each.name()) || described.contains(each.name())) continue;
+            if (owner.table.has(each.name()) || described.contains(each.name()) || isRemoved(each.name())) continue;
             String nearest = Spelling.to(each.name(), owner.table.all().stream().map(Setting::key).toList());
             throw each.problem(owner + "s have no setting '" + each.name() + "'"
                     + (nearest.isEmpty() ? "" : "; did you mean " + nearest + "?"));
@@ -70,28 +103,31 @@ final class WantedSettings {
     /// Plans the config changes, or returns empty if the settings already match the file.
     ///
     /// @param own the current overrides of the topic or group
-    Optional<PlannedChange> plan(Admin admin, Map<String, String> own) {
+    Optional<PlannedChange> plan(TargetCluster cluster, Map<String, String> own) {
         SortedMap<String, String> current = owner.comparable(own);
         if (current.equals(values)) return Optional.empty();
-        var keys = new TreeSet<>(current.keySet());
-        keys.addAll(values.keySet());
-        keys.removeIf(key -> Objects.equals(current.get(key), values.get(key)));
-
+        Admin admin = cluster.admin();
         var effective = new EffectiveSettings(admin, owner, at.name());
         checkNames(effective.names());
+        SortedMap<String, String> wanted = forCluster(cluster, effective.names()::contains);
+        var keys = new TreeSet<>(current.keySet());
+        keys.addAll(wanted.keySet());
+        keys.removeIf(key -> Objects.equals(current.get(key), wanted.get(key)));
+        if (keys.isEmpty()) return Optional.empty();
+
         var loss = new DataLoss(effective::now,
-                key -> values.containsKey(key) ? values.get(key)
+                key -> wanted.containsKey(key) ? wanted.get(key)
                         : keys.contains(key) ? effective.afterReset(key) : effective.now(key));
         var operations = new ArrayList<Admin.ConfigOp>();
         var lines = new ArrayList<String>();
         var losses = new ArrayList<FileProblem>();
         for (String key : keys) {
-            String value = values.get(key);
+            String value = wanted.get(key);
             operations.add(new Admin.ConfigOp(key, value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value));
             String change = owner + " " + at.name() + ": " + key + " " + shown(current.get(key)) + " -> "
                     + shown(value);
             lines.add("~ " + change);
-            loss.of(key).ifPresent(how -> losses.add(entries.getOrDefault(key, at).problem(change + " " + how)));
+            loss.of(key).ifPresent(how -> losses.add(problem(key, change + " " + how)));
         }
         return Optional.of(PlannedChange.validated(at, lines, validateOnly ->
                 admin.alterConfigs(owner.resourceType, at.name(), operations, validateOnly)).losing(losses));

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 class ApplyTest {
     private static final String NO_CHANGES = "no changes\n";
+    private static final String ENABLED = "errors.deadletterqueue.group.enable: true";
+    private static final String SHOP = "users: {shop: {password: {env: SHOP_PASSWORD}}}\n";
     private static final String LOSS = "--allow-data-loss";
 
     private final Map<String, String> variables = new HashMap<>(Map.of("SHOP_PASSWORD", "pä\"ss word"));
@@ -219,7 +221,107 @@ class ApplyTest {
         stop();
         moreSettings.put("errors.deadletterqueue.topic.name.prefix", "jobs-");
         start();
-        assertEquals("", apply(file).err());
+        assertEquals("", apply(file + "\ntopics: {jobs-dlq: {settings: {" + ENABLED + "}}}").err());
+    }
+
+    @Test
+    void aFileTouchesOnlyWhatItOwns() {
+        String owns = "owns: {prefixes: TEAM., principals: [TEAM-*]}\n";
+        List<String> sections = """
+                topics: {TEAM.orders: }
+                groups: {TEAM.workers: {settings: {share.auto.offset.reset: earliest}}}
+                schemas: {subjects: {TEAM.orders-value: {versions: [schema: '"int"']}}}
+                users: {TEAM-app: {password: {env: SHOP_PASSWORD}}}
+                quotas: [{user: TEAM-app, producer_byte_rate: 1MB}, {client-id: TEAM.web, producer_byte_rate: 1MB}]
+                acls: [{principal: bob, allow: read, topic: TEAM.*}, {principal: shop-app, allow: read, topic: TEAM.a}]
+                """.lines().toList();
+        String file = owns + String.join("\n", sections);
+        ok(apply(file.replace("TEAM", "billing")));
+        String ofBilling = export();
+        ok(apply(file.replace("TEAM", "shop"), "--prune"));
+        String ofShop = owns.replace("TEAM", "shop");
+        for (String each : sections) assertRefused("outside of", () -> apply(ofShop + each.replace("TEAM", "billing")));
+        assertRefused("outside of", () -> apply(ofShop + "schemas: {compatibility: none}"));
+        for (String each : List.of("", "{prefixes: []}", "{prefixes: ''}", "{principals: '*'}")) {
+            assertRefused("line 1", () -> apply("owns: " + each + "\nacls: []", "--prune"));
+        }
+        assertTrue(apply("acls: []", "--prune", "--dry-run").err().contains("give each the section owns"));
+
+        ok(apply(ofShop + "topics: {}\ngroups: {}\nschemas: {subjects: {}}\nusers: {}\nquotas: []\nacls: []",
+                "--prune", LOSS));
+        assertEquals(ofBilling, export());
+    }
+
+    @Test
+    void aTopicThatIsOnlyNamedKeepsItsSettings() {
+        ok(apply("topics: {orders: {settings: {max.message.bytes: 5000}}}"));
+        assertEquals(NO_CHANGES, ok(apply("topics: {orders: }")));
+        assertTrue(apply("topics: {orders: {replicas: 1}}").err().contains("loses its settings"));
+    }
+
+    @Test
+    void pruningSparesMirrorMakerJournalsAndTheSchemasOfSparedTopics() {
+        ok(apply("""
+                topics: {east.checkpoints.internal: , mm2-offset-syncs.west.internal: , east.heartbeats: ,
+                  shop.replays: , _replays: {settings: {cleanup.policy: compact}}, app-sums-changelog: }
+                schemas:
+                  subjects:
+                    old-value: {versions: [schema: '"int"']}
+                    part: {versions: [schema: '{"type": "fixed", "name": "Part", "size": 1}']}
+                    app-sums-changelog-value:
+                      versions: [{schema: '["Part"]', references: [{name: Part, subject: part, version: 1}]}]
+                """));
+        assertEquals("- subject old-value\n1 change made\n",
+                ok(apply("topics: {}\nschemas: {subjects: {}}", "--prune", LOSS)));
+        assertRefused("compact", () -> apply("topics: {_replays: }"));
+    }
+
+    @Test
+    void thePlanIsCheckedAsAWhole() {
+        String file = "groups: {workers: {settings: {errors.deadletterqueue.topic.name: %s}}}\n"
+                + "topics: {dlq.jobs: {settings: {%s}}}";
+        assertTrue(apply(file.formatted("dlq.jobs", ""), "--dry-run").err().contains("Failed jobs are discarded"));
+        assertEquals("", apply(file.formatted("dlq.jobs", ENABLED)).err());
+        assertRefused("dlq.jbos does not exist", () -> apply(file.formatted("dlq.jbos", ENABLED)));
+        assertRefused("workers writes its dead letters to dlq.jobs", () -> apply("topics: {}", "--prune"));
+        assertTrue(apply("topics: {a: {settings: {min.insync.replicas: 2}}}").err().contains("cannot be met"));
+    }
+
+    @Test
+    void theLastAdministratorAndTheNodesKeepTheirAcls() {
+        String acl = "acls: [{principal: %s, allow: %s, cluster: kafka-cluster}]";
+        ok(apply(SHOP + acl.formatted("shop", "alter")));
+        assertRefused("leave anybody Alter", () -> applyAsShop("acls: []", "--prune"));
+        assertRefused("leave anybody Alter", () -> applyAsShop(acl.replace("allow", "deny").formatted("'*'", "all")));
+        ok(applyAsShop(acl.formatted("successor", "all"), "--prune"));
+        ok(apply(acl.formatted("ANONYMOUS", "cluster-action"), "--prune"));
+        assertRefused("would lose ClusterAction", () -> apply("acls: []", "--prune"));
+    }
+
+    @Test
+    void theUserOfTheNodesIsNotPruned() throws IOException {
+        stop();
+        moreSettings.putAll(Map.of("inter.broker.listener.name", "SASL_PLAINTEXT",
+                "sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-512", "super.users", "User:ANONYMOUS;User:node",
+                "listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=secret;"));
+        start();
+        variables.put("SHOP_PASSWORD", "secret");
+        ok(apply(SHOP.replace("shop", "node")));
+        ok(apply(SHOP + "acls: [{principal: shop, allow: read, topic: a}]"));
+        assertRefused("the nodes may log in", () -> apply(SHOP, "--prune", LOSS));
+        assertEquals("- user shop: SCRAM-SHA-512\n1 change made\n", ok(apply("users: {node: }", "--prune", LOSS)));
+    }
+
+    @Test
+    void settingsOfAnOldClusterAreIgnoredOrReplaced() {
+        String file = "topics: {old: {settings: {message.format.version: 2.8-IV1, message.downconversion.enable: false,"
+                + " message.timestamp.difference.max.ms: 5000}}}";
+        Said said = apply(file);
+        assertEquals("+ topic old: message.timestamp.after.max.ms 5000, message.timestamp.before.max.ms 5000\n"
+                + "1 change made\n", ok(said));
+        assertEquals(3, said.err().lines().count(), said.err());
+        assertEquals(NO_CHANGES, ok(apply(file)));
     }
 
     @Test
@@ -232,7 +334,7 @@ class ApplyTest {
         assertRefused("logs in with it", () -> applyAsShop("users: {}", "--prune", LOSS));
         assertEquals(NO_CHANGES, ok(applyAsShop(user)));
         ok(applyAsShop("topics: {a: {settings: {retention.ms: 1h}}}"));
-        assertRefused("WOULD_DELETE_DATA", () -> applyAsShop("topics: {a: }"));
+        assertRefused("WOULD_DELETE_DATA", () -> applyAsShop("topics: {a: {settings: {}}}"));
     }
 
     @Test

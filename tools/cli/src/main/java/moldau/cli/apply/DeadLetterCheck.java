@@ -1,0 +1,69 @@
+package moldau.cli.apply;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.broker.config.ShareGroupSettings;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.status.DeadLetterSetup;
+import moldau.status.DeadLetterSetup.TopicState;
+import moldau.wire.Errors;
+
+/// Checks that each queue can write its dead letters once the whole plan is carried out.
+record DeadLetterCheck(PlanDraft draft) {
+    private static final String CREATES = ShareGroupSettings.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE.key();
+
+    /// Warns of each queue that will discard its failed jobs, and returns a loss for each that keeps them today.
+    List<FileProblem> losses() {
+        var losses = new ArrayList<FileProblem>();
+        draft.groups.forEach((group, settings) -> {
+            String topic = settings.value(DeadLetterSetup.TOPIC).strip();
+            String flaw = topic.isEmpty() ? null : flaw(topic);
+            if (flaw == null) return;
+            String text = "group " + group + ": " + flaw;
+            if (leavesWorkingTopic(group, topic)) losses.add(settings.problem(DeadLetterSetup.TOPIC, text));
+            else draft.warn(text);
+        });
+        if (!draft.deletedTopics.isEmpty()) warnOfUnlistedQueues();
+        return losses;
+    }
+
+    private void warnOfUnlistedQueues() {
+        try {
+            GroupSection.read(draft.cluster, name -> !draft.groups.containsKey(name)).forEach((group, own) -> {
+                String topic = own.getOrDefault(DeadLetterSetup.TOPIC, "");
+                if (!draft.deletedTopics.contains(topic)) return;
+                draft.warn("group " + group + " writes its dead letters to " + topic + ", which is deleted");
+            });
+        } catch (Refused | Unreachable e) {
+            if (e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION) return;
+            draft.warn("a deleted topic may take the dead letters of a queue: " + e.getMessage());
+        }
+    }
+
+    private String flaw(String topic) {
+        if (DeadLetterSetup.flawOfName(draft.cluster.admin(), topic) instanceof String flaw) return flaw;
+        try {
+            TopicState state = stateAfterPlan(topic);
+            boolean isCreated = state == TopicState.MISSING && "true".equals(draft.brokerSettings().get(CREATES));
+            return isCreated ? null : state.flaw(topic);
+        } catch (Refused e) {
+            return "Failed jobs may be discarded, because their dead-letter topic cannot be checked: " + e.getMessage();
+        }
+    }
+
+    private TopicState stateAfterPlan(String topic) {
+        if (draft.deletedTopics.contains(topic)) return TopicState.MISSING;
+        WantedSettings listed = draft.topics.get(topic);
+        if (listed == null) return TopicState.of(draft.cluster.admin(), topic);
+        return Boolean.parseBoolean(listed.value(DeadLetterSetup.ENABLE)) ? TopicState.ENABLED : TopicState.NOT_ENABLED;
+    }
+
+    /// A change of the dead-letter topic itself is a loss of that topic's step.
+    private boolean leavesWorkingTopic(String group, String next) {
+        Admin admin = draft.cluster.admin();
+        String now = GroupSection.ownSettings(admin, group).getOrDefault(DeadLetterSetup.TOPIC, "").strip();
+        return !now.isEmpty() && !now.equals(next) && DeadLetterSetup.flaw(admin, group) == null;
+    }
+}
