@@ -21,6 +21,7 @@ import moldau.broker.api.FeatureView;
 import moldau.broker.api.FirstBatches;
 import moldau.broker.api.Local;
 import moldau.broker.api.SchemaIds;
+import moldau.broker.api.StartupFile;
 import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.audit.NodeAudit;
@@ -103,6 +104,7 @@ final class BrokerSide {
     private final Admission admission;
     private final QueueRoom queueRoom;
     private final RefusedTopics refusedTopics;
+    private final StartupFile startupFile = new StartupFile();
     private final MirrorBoard mirrors = new MirrorBoard();
     private final KeptTopicReports keptTopics;
     private final StrayCleanup strayCleanup;
@@ -195,8 +197,9 @@ final class BrokerSide {
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
                 node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                 needs.features(),
-                new TopicAutoCreation(OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
-                        settings, each.loop()),
+                startupFile.restricting(new TopicAutoCreation(
+                        OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
+                        settings, each.loop())),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
                 mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit(), observer))
                 .toList();
@@ -220,6 +223,10 @@ final class BrokerSide {
 
     MirrorBoard mirrors() {
         return mirrors;
+    }
+
+    StartupFile startupFile() {
+        return startupFile;
     }
 
     private KeptTopicReports keptTopics(Needs needs) {

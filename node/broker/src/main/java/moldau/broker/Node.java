@@ -16,6 +16,7 @@ import moldau.base.World;
 import moldau.base.audit.Audit;
 import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
+import moldau.broker.api.StartupFile;
 import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
 import moldau.broker.audit.SchemaWrites;
@@ -397,6 +398,11 @@ public final class Node {
     /// Says who imports the schemas of the registry at a URL, for mirrors.
     public void importSchemasBy(MirrorBoard.SchemaImporter importer) {
         if (broker != null) broker.mirrors().importSchemasBy(importer);
+    }
+
+    /// Only for a broker.
+    public StartupFile startupFile() {
+        return broker.startupFile();
     }
 
     /// Says who knows the schemas that topics may ask for. Without the role broker nobody asks.

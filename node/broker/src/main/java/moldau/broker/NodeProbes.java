@@ -61,6 +61,7 @@ public final class NodeProbes {
         var found = new ArrayList<String>();
         if (now.awaitsVote) found.add("this controller has not joined the quorum as a voter yet");
         if (broker != null) {
+            if (broker.startupFile().isBeingApplied()) found.add("this broker is applying the file of --apply");
             boolean hasFailedDirectory = broker.dirs().all().stream().anyMatch(broker.dirs()::isOffline);
             found.addAll(replicasBehind(now.image, self.id(), node.brokerEpoch(), hasFailedDirectory));
         }

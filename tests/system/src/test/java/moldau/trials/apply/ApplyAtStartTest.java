@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.JavaCommand;
 import moldau.trials.nodes.Member;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,7 +49,15 @@ class ApplyAtStartTest {
 
     @Test
     void threeNodesApplyOneFileAndARestartDeletesNothing() throws Exception {
-        for (int id = 1; id <= 3; id++) start(id, FILE);
+        start(1, FILE);
+        // This producer asks for the topic while the first broker waits for the others, and must not create it.
+        try (var early = new KafkaProducer<>(Map.of("bootstrap.servers", address(1), "max.block.ms", 200_000),
+                new StringSerializer(), new StringSerializer())) {
+            var partitions = CompletableFuture.supplyAsync(() -> early.partitionsFor("orders"));
+            while (!Files.readString(home.resolve("1.log")).contains("Waiting up to")) Member.pause();
+            for (int id = 2; id <= 3; id++) start(id, FILE);
+            assertEquals(3, partitions.get().size());
+        }
         for (int id = 1; id <= 3; id++) assertTrue(outcome(id).contains("Applied "), outcome(id));
         assertEquals("no changes\n", ExportFromApacheTest.apply(0, address(1), FILE));
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", address(1)))) {

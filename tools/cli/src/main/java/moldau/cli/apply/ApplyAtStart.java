@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import moldau.broker.api.StartupFile;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
@@ -31,22 +32,32 @@ public final class ApplyAtStart {
         file = ClusterFile.read(terminal, path);
     }
 
+    /// Call this as soon as the node is launched, before it has clients.
+    public void announce(Server server) {
+        server.node().startupFile().reserve(file.topicNames());
+        server.node().startupFile().setBeingApplied(true);
+    }
+
     /// Applies the file on a background thread, because the other nodes may not be started until this one is up.
     ///
     /// @param expectsOthers false if further brokers are added by hand, so that waiting for them is useless
     public void begin(Server server, boolean expectsOthers) {
         int brokers = !expectsOthers ? 1
                 : server.node().settings().settings().get(GroupCoordinatorSettings.OFFSETS_TOPIC_REPLICATION_FACTOR);
+        StartupFile state = server.node().startupFile();
         Thread.ofPlatform().name("apply").daemon().start(() -> {
             Map<String, String> asNode = server.clientSettings();
             try (var clients = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
-                applyWithRetries(clients, brokers);
+                applyWithRetries(clients, brokers, state);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } catch (Failure e) {
                 LOG.error("Could not apply {}: {}; {}", file.name(), e.getMessage(), String.join("; ", e.hints()));
             } catch (RuntimeException e) {
                 LOG.error("Could not apply {}", file.name(), e);
+            } finally {
+                state.reserve(Set.of());
+                state.setBeingApplied(false);
             }
         });
     }
@@ -55,13 +66,15 @@ public final class ApplyAtStart {
     ///
     /// @param brokers how many brokers to wait for. Without waiting, the first broker would get all partitions, and the
     ///     only replica of the schemas.
-    private void applyWithRetries(ClusterClients clients, int brokers) throws InterruptedException {
+    private void applyWithRetries(ClusterClients clients, int brokers, StartupFile state) throws InterruptedException {
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
-        var cluster = new TargetCluster(clients, registry, LOG::warn);
+        var cluster = new TargetCluster(clients, registry, TargetCluster.once(LOG::warn));
         Links links = clients.admin().links();
         long deadlineMs = links.nowMs() + BROKERS_WAIT.toMillis();
         for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
             try {
+                // A supervisor may start the other brokers only when this one is ready.
+                if (pauseMs > FIRST_PAUSE_MS || links.brokers().size() < brokers) state.setBeingApplied(false);
                 awaitBrokers(links, brokers, deadlineMs);
                 LOG.info("Applied {}: {}", file.name(), new ApplyRun(file, cluster, Set.of(), LOG::info).run());
                 return;

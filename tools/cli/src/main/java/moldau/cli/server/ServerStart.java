@@ -100,7 +100,8 @@ public final class ServerStart {
         ApplyAtStart apply = given.has("--apply") && settings.isBroker()
                 ? new ApplyAtStart(terminal, given.get("--apply", "")) : null;
         log(environment, !isTold, settings);
-        Started started = start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"));
+        Started started =
+                start(settings, file, environment.getOrDefault("CLUSTER_ID", ""), given.has("--format"), apply);
         Server server = started.server();
         if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
         QuorumEntry.ifWished(server, file);
@@ -160,12 +161,15 @@ public final class ServerStart {
     /// @param tookMs until clients could use it
     private record Started(Server server, long tookMs) {}
 
-    private static Started start(NodeSettings settings, String file, String clusterId, boolean formats) {
+    /// @param apply null without `--apply`
+    private static Started start(
+            NodeSettings settings, String file, String clusterId, boolean formats, ApplyAtStart apply) {
         Ending ending = null;
         try {
             if (formats) FirstFormat.ifEmpty(settings, clusterId);
             prepareCodecs(settings);
             Server server = Server.launch(settings, clusterId);
+            if (apply != null) apply.announce(server);
             ending = new Ending(server);
             // A client of the node's services has failed. Its service opens another.
             LibraryWorld.reportFailuresTo((loop, bug) ->
