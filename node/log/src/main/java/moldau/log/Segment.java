@@ -6,6 +6,7 @@ import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.wire.batch.Batch;
+import moldau.wire.batch.Bookkeeping;
 
 /// A stretch of a log in one file of batches, `<base>.log`, and the indexes beside it.
 ///
@@ -42,6 +43,8 @@ final class Segment {
     /// Largest timestamp of the first batch; -1 for none.
     private long firstTimestampMs = UNKNOWN_TIME;
     private int bytesSinceEntry;
+    /// No batch from this position on is [Bookkeeping]. Those before it may be.
+    int ordinaryFrom = Integer.MAX_VALUE;
     /// Something was noted or cut in this life that [#close] has to tell the index files.
     private boolean changed;
     /// Wall clock of this life's creation of it, for rolling by age when it has no timestamps.
@@ -99,6 +102,7 @@ final class Segment {
         }
         changed = true;
         size = position + batch.size();
+        ordinaryFrom = Bookkeeping.is(batch) ? size : Math.min(ordinaryFrom, position);
         bytesSinceEntry += batch.size();
     }
 

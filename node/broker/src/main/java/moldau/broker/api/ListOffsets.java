@@ -10,6 +10,7 @@ import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.log.BookkeepingSearch;
 import moldau.log.Found;
 import moldau.log.Log;
 import moldau.log.TimeSearch;
@@ -31,6 +32,8 @@ public final class ListOffsets implements Handler {
     private static final byte READ_COMMITTED = 1;
     private static final int ANY_REPLICA = -2;
     private static final int CONSUMER = -1;
+    /// Fetches of older clients leave out the reset that ends a promoted log, so they would never reach its offset.
+    private static final int PASSES_RESETS_SINCE = 6;
 
     private final Shards shards;
 
@@ -120,7 +123,9 @@ public final class ListOffsets implements Handler {
                 }
                 // Clients check their position against this epoch later, so it must be one that the log has.
                 int epoch = partition.copiesFromSource() ? log.epochAt(visible - 1) : partition.knownEpoch();
-                slot.put(position(row, visible, epoch(asked, epoch)));
+                boolean hidesResets = asked.consumer() && asked.version() < PASSES_RESETS_SINCE;
+                long end = hidesResets ? BookkeepingSearch.endBeforeResets(log, visible) : visible;
+                slot.put(position(row, end, epoch(asked, epoch)));
                 return;
             }
             case (int) EARLIEST -> {

@@ -10,17 +10,18 @@ import moldau.broker.partition.Partition;
 import moldau.log.AbortedTransaction;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.Bookkeeping;
 
 /// Keeps a consumer from getting only batches without records while there are records behind them.
 ///
-/// Compaction, the promotion of a mirror and a restore leave such batches. Some clients, such as KafkaJS, take their
-/// next offset from the last record of a response, and would ask for the same batches for ever. So the response goes on
+/// Compaction, the promotion of a mirror and a restore leave such batches. A client that takes its
+/// next offset from the last record of a response would ask for the same batches for ever. So the response goes on
 /// to the first batch that has records, also beyond the fetch's size, the segment and the tier. The empty batches are
-/// not left out, because mirrors, backups and repairs fetch as consumers and need them.
+/// left out only for the consumers of [BookkeepingFilter].
 final class EmptyBatches {
     private static final int PIECE_BYTES = 16 << 10;
     /// The search ends after so many bytes of empty batches in a row, which is the default fetch size of most clients.
-    private static final int EMPTY_BYTES_MAX = 1 << 20;
+    static final int EMPTY_BYTES_MAX = 1 << 20;
 
     private final List<ByteBuffer> gathered = new ArrayList<>();
     private List<AbortedTransaction> aborted = List.of();
@@ -69,7 +70,7 @@ final class EmptyBatches {
     }
 
     private static boolean isEmpty(Batch batch) {
-        return !batch.isLegacy() && batch.recordCount() == 0;
+        return Bookkeeping.is(batch);
     }
 
     private void gather(Partition partition, Asked asked, boolean committedOnly) {

@@ -245,7 +245,8 @@ public final class Fetch {
         return new Reading.Reader(replica, body.replicaState().replicaEpoch(), mayAskFollowers,
                 choice.sendsToFollowers(),
                 choose ? new Nearby(choice.self(), body.rackId(), choice.chooser(), request) : null,
-                follower < 0 ? request.readable() : null, body.maxWaitMs());
+                follower < 0 ? request.readable() : null, body.maxWaitMs(),
+                BookkeepingFilter.isNeededBy(body, request.version()));
     }
 
     /// What the answer speaks of: all of it, or what is news since the last one.

@@ -70,7 +70,12 @@ final class Lookup {
         }
         look(shard, partition, asked, terms, bytesLeft, first);
         if (terms.follower() < 0 && asked.hasRecords()) {
-            EmptyBatches.extend(partition, asked, Math.min(asked.bytesMax, bytesLeft), first, terms.committedOnly());
+            int bytes = Math.min(asked.bytesMax, bytesLeft);
+            if (terms.reader().isFiltered()) {
+                BookkeepingFilter.apply(partition, asked, bytes, first, terms.committedOnly());
+            } else {
+                EmptyBatches.extend(partition, asked, bytes, first, terms.committedOnly());
+            }
         }
         shard.traffic().lookedUp(partition.name().topic(), asked.error != Errors.NONE);
     }

@@ -68,9 +68,10 @@ final class Reading implements Guard {
     /// @param nearby picks the replica a consumer should ask instead; null if none is asked for
     /// @param readable what it may read; null: all
     /// @param waitMs how long it is willing to wait
+    /// @param isFiltered whether a consumer needs the [BookkeepingFilter]
     record Reader(
             int replica, long brokerEpoch, boolean mayAskFollowers, boolean servesHighWatermark,
-            Nearby nearby, Request.Readable readable, int waitMs) {}
+            Nearby nearby, Request.Readable readable, int waitMs, boolean isFiltered) {}
 
     interface Done {
         /// All findings are in; slices now belong to the receiver.

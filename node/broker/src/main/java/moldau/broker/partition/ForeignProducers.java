@@ -33,7 +33,7 @@ public final class ForeignProducers {
         return !needsReset(partition) || write(partition, ProducerReset.batch()) ? open : null;
     }
 
-    /// Some clients fail on a response that has only an empty batch, so the reset is written only where it is needed.
+    /// The reset takes an offset, so it is written only where it is needed.
     private static boolean needsReset(Partition partition) {
         ClusterImage image = partition.shard().image();
         var ids = new ArrayList<Long>();

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 class ReadingTest {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
     private static final long SECOND = 1_000_000_000L;
-    private static final Reading.Reader CONSUMER = new Reading.Reader(-1, -1, false, false, null, null, 0);
+    private static final Reading.Reader CONSUMER = new Reading.Reader(-1, -1, false, false, null, null, 0, false);
 
     /// A broker that leads all partitions, and who reads them.
     private static final class Broker extends TwoLoops {
@@ -79,7 +79,7 @@ class ReadingTest {
 
         /// Lets broker 2 fetch that partition from its end, with `startOffset` as the start of its own log.
         void fetchAsFollower(int index, long startOffset) {
-            reader = new Reading.Reader(2, 2, false, false, null, null, 10_000);
+            reader = new Reading.Reader(2, 2, false, false, null, null, 10_000, false);
             var one = new Asked("orders", TOPIC, index);
             one.fetchOffset = shard(index).partition(TOPIC, index).log().endOffset();
             one.followerStartOffset = startOffset;
@@ -243,7 +243,7 @@ class ReadingTest {
         broker.on(partition.shard().loop(), () -> partition.tune(throttled, TwoLoops.SELF));
         broker.append(0);
         broker.universe.run(SECOND);
-        broker.reader = new Reading.Reader(2, 2, false, false, null, null, 10_000);
+        broker.reader = new Reading.Reader(2, 2, false, false, null, null, 10_000, false);
 
         assertEquals(Errors.NONE, broker.errorOfRead());
         assertEquals(0, broker.asked.getFirst().recordBytes());

@@ -64,7 +64,7 @@ class SessionPartitionsTest {
         broker.on(broker.at[0].loop(), () -> {
             changes.run();
             var terms = new Reading.Terms(1, maxBytes, broker.world.clock().nanosIn(WAIT_MS), false,
-                    new Reading.Reader(replica, 2, false, false, null, null, WAIT_MS), true, false);
+                    new Reading.Reader(replica, 2, false, false, null, null, WAIT_MS, false), true, false);
             session.begin(new FetchSession.Caller(connection, null, 17, replica, 2, false, 0));
             var reading = new Reading(terms, Requester.on(broker.at[0].loop(), Assertions::fail),
                     session.partitions.takeDue(terms, broker.at[0]), session.partitions.watches(), broker.shards,
