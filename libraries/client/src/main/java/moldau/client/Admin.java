@@ -210,6 +210,16 @@ public final class Admin implements AutoCloseable {
         return answer;
     }
 
+    /// Describes the brokers with the fenced ones, except before Apache Kafka 4.0, which cannot list those.
+    public DescribeClusterResponse registeredBrokers() {
+        try {
+            return describeCluster(true);
+        } catch (Refused e) {
+            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+            return describeCluster(false);
+        }
+    }
+
     /// Returns the settings of a resource. A broker's settings come from that broker.
     ///
     /// @param keys null for all settings

@@ -71,22 +71,12 @@ public final class Groups {
     public List<ListGroupsResponse.Group> list(List<String> states, List<String> types) {
         var found = new TreeMap<String, ListGroupsResponse.Group>();
         for (Endpoint broker : links.brokers()) {
-            var answer = list(broker, ListGroupsRequest.DEFAULT.withStatesFilter(states).withTypesFilter(types));
+            var request = ListGroupsRequest.DEFAULT.withStatesFilter(states).withTypesFilter(types);
+            var answer = (ListGroupsResponse) links.await(links.ask(broker, request));
             Refused.check(answer.errorCode(), "groups of " + broker, null);
             for (var each : answer.groups()) found.put(each.groupId(), each);
         }
         return List.copyOf(found.values());
-    }
-
-    /// Apache Kafka before 3.8 cannot filter by type, and has only classic groups.
-    private ListGroupsResponse list(Endpoint broker, ListGroupsRequest request) {
-        try {
-            return (ListGroupsResponse) links.await(links.ask(broker, request));
-        } catch (Refused refused) {
-            boolean wantsClassic = request.typesFilter().stream().anyMatch("classic"::equalsIgnoreCase);
-            if (refused.code() != Errors.UNSUPPORTED_VERSION || !wantsClassic) throw refused;
-            return list(broker, request.withTypesFilter(List.of()));
-        }
     }
 
     /// A group with its committed offsets.

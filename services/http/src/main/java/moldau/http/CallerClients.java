@@ -18,6 +18,8 @@ import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.conversation.ClusterPermission;
+import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 
@@ -97,7 +99,10 @@ public final class CallerClients implements AutoCloseable {
         Links links = quickAdmin().links();
         var answer = (DescribeClusterResponse) links.await(links.askSomebody(
                 DescribeClusterRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true), links.bootstrap()));
-        return (Math.max(0, answer.clusterAuthorizedOperations()) & 1 << operation.code()) != 0;
+        return ClusterPermission.byOperations(answer.clusterAuthorizedOperations(), operation).orElseGet(() -> {
+            var acls = links.await(links.askSomebody(ClusterPermission.PROBE, links.bootstrap()));
+            return ClusterPermission.byProbe((DescribeAclsResponse) acls, operation);
+        });
     }
 
     /// Uses the given schema registry, instead of a private one that reads the cluster's schema topic.

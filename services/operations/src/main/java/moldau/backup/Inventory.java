@@ -86,7 +86,13 @@ public final class Inventory {
     ClusterState readWithoutGroups() {
         Set<StateKind> kinds = EnumSet.complementOf(EnumSet.of(StateKind.TOPICS, StateKind.SCHEMAS, StateKind.GROUPS));
         kinds.removeIf(each -> each.inBackup() != StateKind.Fate.COPIED);
-        return read(kinds);
+        try {
+            return read(kinds);
+        } catch (Refused e) {
+            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+            throw BackupFailure.refused("a backup needs Moldau or at least Apache Kafka 4.1, because older brokers"
+                    + " cannot list all their settings. Mirror this cluster, and back up the copy");
+        }
     }
 
     /// Returns the names of all groups.

@@ -65,7 +65,7 @@ public final class BalanceClient {
     private CompletableFuture<Response> ask(Request request) {
         var entrances = new LinkedHashSet<>(links.bootstrap());
         entrances.addAll(addresses.values());
-        return links.askSomebody(request, List.copyOf(entrances));
+        return links.askController(request, List.copyOf(entrances));
     }
 
     /// Fails if the cluster cannot be reached, or refuses to unregister a broker. The orders may then have been

@@ -39,19 +39,9 @@ public record TopicView(
         static final Size UNKNOWN = new Size(-1, -1);
     }
 
-    /// Includes the fenced brokers, except before Apache Kafka 4.0, which cannot list them.
-    public static DescribeClusterResponse registeredBrokers(Admin admin) {
-        try {
-            return admin.describeCluster(true);
-        } catch (Refused e) {
-            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
-            return admin.describeCluster(false);
-        }
-    }
-
     /// Returns what one broker's metadata says: names, leaders and replicas, but no offsets or sizes.
     public static TopicView outline(Admin admin) {
-        DescribeClusterResponse all = registeredBrokers(admin);
+        DescribeClusterResponse all = admin.registeredBrokers();
         var cluster = all.withBrokers(all.brokers().stream().filter(each -> !each.isFenced()).toList());
         var away = all.brokers().stream().filter(DescribeClusterResponse.Broker::isFenced).toList();
         return new TopicView(System.currentTimeMillis(), cluster, away, admin.topics(), Map.of(), Map.of(),

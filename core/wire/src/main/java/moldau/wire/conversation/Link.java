@@ -27,7 +27,7 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
 /// Asks one other node. Connects when there is something to ask; ApiVersions goes first, and each
-/// request in the highest version both ends know, in order.
+/// request in the highest version both ends know, in order. [OlderBrokers] fits it to that version.
 ///
 /// ```text
 ///   no session ──ask──► pause ──► connecting ──open──► greeting ──ApiVersions──► talking
@@ -101,6 +101,10 @@ public final class Link {
     private record Asked(Request request, int versionMax, long fromNanos, long answerMs, Reply reply) {
         Asked from(long nanos) {
             return new Asked(request, versionMax, nanos, answerMs, reply);
+        }
+
+        void refuse(String why) {
+            reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED, why));
         }
     }
 
@@ -334,12 +338,25 @@ public final class Link {
         }
 
         private void send(Asked asked) {
+            Fitting fitting = asked.reply instanceof Fitting.Parts ? null : OlderBrokers.fit(asked.request, versions);
+            if (fitting instanceof Fitting.Replaced replaced) {
+                Reply parts = replaced.replyFor(asked.reply);
+                for (int i = replaced.requests().size() - 1; i >= 0; i--) {
+                    waiting.addFirst(new Asked(
+                            replaced.requests().get(i), asked.versionMax, asked.fromNanos, asked.answerMs, parts));
+                }
+            } else if (fitting instanceof Fitting.Impossible why) {
+                asked.refuse(KafkaReleases.needs(to, why.what(), why.release()));
+            } else {
+                write(asked);
+            }
+        }
+
+        private void write(Asked asked) {
             Api api = asked.request.api();
             int version = version(api, asked.versionMax);
             if (version < 0) {
-                asked.reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED,
-                        "the node at " + to + " supports no version of " + api.apiName()
-                                + " that this client supports"));
+                asked.refuse(KafkaReleases.lacks(to, api));
                 return;
             }
             boolean isAnswered = !(asked.request instanceof ProduceRequest produce && produce.acks() == 0);
@@ -348,7 +365,7 @@ public final class Link {
                 if (isAnswered) correspondence.ask(out, api, version, asked.request);
                 else correspondence.tell(out, api, version, asked.request);
             } catch (Inexpressible e) {
-                asked.reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED, e.getMessage()));
+                asked.refuse(KafkaReleases.lacks(to, asked.request, version, e));
                 return;
             } catch (RuntimeException | Error bug) {
                 if (way.bugs() == null) throw bug;

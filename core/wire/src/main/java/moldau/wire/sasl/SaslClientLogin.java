@@ -10,6 +10,8 @@ import moldau.wire.WireWriter;
 import moldau.wire.conversation.Correspondence;
 import moldau.wire.conversation.FrameReader;
 import moldau.wire.message.Api;
+import moldau.wire.message.ApiVersionsRequest;
+import moldau.wire.message.ApiVersionsResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.message.SaslAuthenticateRequest;
@@ -25,9 +27,9 @@ import moldau.wire.message.SaslHandshakeResponse;
 ///    └────────────────────────── re-authentication (KIP-368) ◄────────────────────────┘
 /// ```
 final class SaslClientLogin implements Connection.Events {
-    /// All brokers since Kafka 2.2 know both versions.
     private static final int HANDSHAKE_VERSION = 1;
-    private static final int AUTHENTICATE_VERSION = 1;
+    /// This version reports the lifetime of a session. Apache Kafka 2.1 lacks it.
+    private static final int AUTHENTICATE_VERSION_MAX = 1;
     private static final int FRAME_BYTES_MAX = 512 << 10;
 
     private final String mechanism;
@@ -39,6 +41,8 @@ final class SaslClientLogin implements Connection.Events {
     private Exchange exchange;
     private Connection connection;
     private FrameReader frames;
+    /// -1 until ApiVersions has answered, which precedes the first handshake.
+    private int authenticateVersion = -1;
     private boolean isIn;
     private boolean over;
 
@@ -67,6 +71,11 @@ final class SaslClientLogin implements Connection.Events {
             @Override
             public void borrowEnds() {}
         });
+        if (authenticateVersion < 0) sendRequest(Api.API_VERSIONS, 0, ApiVersionsRequest.DEFAULT);
+        else shakeHands();
+    }
+
+    private void shakeHands() {
         sendRequest(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(mechanism));
     }
 
@@ -85,6 +94,11 @@ final class SaslClientLogin implements Connection.Events {
 
     private void answered(Response response) {
         switch (response) {
+            case ApiVersionsResponse offer -> {
+                authenticateVersion = offer.apiKeys().stream().anyMatch(each -> each.maxVersion() == 0
+                        && each.apiKey() == Api.SASL_AUTHENTICATE.key()) ? 0 : AUTHENTICATE_VERSION_MAX;
+                shakeHands();
+            }
             case SaslHandshakeResponse chosen when chosen.errorCode() == Errors.NONE -> respondToChallenge(new byte[0]);
             case SaslHandshakeResponse refused -> denied(refused.errorCode() == Errors.UNSUPPORTED_SASL_MECHANISM
                     ? "it does not support the SASL mechanism " + mechanism + "; it supports "
@@ -108,7 +122,7 @@ final class SaslClientLogin implements Connection.Events {
             if (over) return;
             if (failure != null) denied(failure.getMessage());
             else if (answer[0] == null) letIn();
-            else sendRequest(Api.SASL_AUTHENTICATE, AUTHENTICATE_VERSION, new SaslAuthenticateRequest(answer[0]));
+            else sendRequest(Api.SASL_AUTHENTICATE, authenticateVersion, new SaslAuthenticateRequest(answer[0]));
         });
     }
 

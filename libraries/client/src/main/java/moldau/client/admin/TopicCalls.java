@@ -18,6 +18,7 @@ import moldau.client.common.TopicCollection;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
+import moldau.client.common.errors.UnsupportedVersionException;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
@@ -48,6 +49,10 @@ final class TopicCalls {
             String name, Outcome<CreateTopicsResponse.Topic> outcome) {
         CreateTopicsResponse.Topic made = outcome.row;
         Refused.check(made.errorCode(), "topic " + name, made.errorMessage(), outcome.throttleTimeMs);
+        if (made.topicConfigErrorCode() == Errors.UNSUPPORTED_VERSION) {
+            return new CreateTopicsResult.TopicMetadataAndConfig(new UnsupportedVersionException(
+                    "The topic was created, but brokers before Apache Kafka 2.4 do not return its configs."));
+        }
         if (made.topicConfigErrorCode() != Errors.NONE) {
             return new CreateTopicsResult.TopicMetadataAndConfig((ApiException) Translation.of(
                     made.topicConfigErrorCode(),

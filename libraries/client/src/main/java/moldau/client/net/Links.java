@@ -24,6 +24,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
 import moldau.client.config.ConnectionSettings;
 import moldau.wire.Errors;
+import moldau.wire.conversation.KafkaReleases;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.Api;
@@ -415,7 +416,21 @@ public final class Links implements AutoCloseable {
     /// Asks any broker that can be reached, the bootstrap servers first; among controllers the active
     /// one. Blocks.
     public <A extends Response> A askAny(Request request, Class<A> type) {
-        return controllers == null ? askBootstrap(request, type) : controllers.askActive(request, type);
+        if (controllers != null) return controllers.askActive(request, type);
+        long deadlineMs = nowMs() + timeoutMs;
+        A response = askBootstrap(request, type);
+        return type.cast(await(ZooKeeperController.follow(this, request, response, deadlineMs), deadlineMs));
+    }
+
+    /// As [#askSomebody], for a request that the controller decides.
+    public CompletableFuture<Response> askController(Request request, List<Endpoint> candidates) {
+        long deadlineMs = nowMs() + timeoutMs;
+        return askSomebody(request, candidates)
+                .thenCompose(response -> ZooKeeperController.follow(this, request, response, deadlineMs));
+    }
+
+    boolean usesZooKeeper() {
+        return KafkaReleases.usesZooKeeper(greeting.apiKeys());
     }
 
     <A extends Response> A askBootstrap(Request request, Class<A> type) {

@@ -12,7 +12,6 @@ import moldau.client.Admin;
 import moldau.client.Unreachable;
 import moldau.http.CallerClients;
 import moldau.status.Outage;
-import moldau.status.TopicView;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.DescribeClusterResponse;
 
@@ -49,7 +48,7 @@ final class BrokerReachability {
         Admin admin = cluster.quickAdmin();
         var next = new HashMap<Integer, Ping>();
         var fenced = new TreeSet<Integer>();
-        var brokers = TopicView.registeredBrokers(admin).brokers();
+        var brokers = admin.registeredBrokers().brokers();
         for (DescribeClusterResponse.Broker each : brokers) {
             if (each.isFenced()) {
                 fenced.add(each.brokerId());

@@ -123,8 +123,13 @@ final class Views {
     /// Computes one section of a page. If the caller is not authorized or an outage delays it, returns the reason
     /// instead.
     Map<String, Object> part(Supplier<Map<String, Object>> part) {
-        return Objects.requireNonNullElse(unlessOutage(() -> ifAllowed(part)),
-                Map.of("unavailable", Outage.NO_RESPONSE));
+        try {
+            return Objects.requireNonNullElse(unlessOutage(() -> ifAllowed(part)),
+                    Map.of("unavailable", Outage.NO_RESPONSE));
+        } catch (Refused e) {
+            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+            return Map.of("unavailable", "Not shown: " + e.words() + '.');
+        }
     }
 
     /// As [#part], for a part that only the active controller knows.

@@ -76,7 +76,7 @@ final class SchemaLog {
     /// Creates the topic with fsync, because an assigned schema id must survive a power failure even on a single node.
     void create() {
         checkNoneIsDeleted();
-        int replicas = Math.min(REPLICAS, admin.get().describeCluster(true).brokers().size());
+        int replicas = Math.min(REPLICAS, admin.get().registeredBrokers().brokers().size());
         var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
                 "unclean.leader.election.enable", "false", DURABILITY, "fsync");
         try {

@@ -261,7 +261,8 @@ final class KafkaTopics {
         sorted.sort((a, b) -> Integer.compare(a.partitionIndex(), b.partitionIndex()));
         if (!isFiltered && !(given.has("--topics-with-overrides") && own.isEmpty())) {
             int replicas = sorted.isEmpty() ? 0 : sorted.getFirst().replicaNodes().size();
-            out.println("Topic: " + topic.name() + "\tTopicId: " + topic.topicId() + "\tPartitionCount: "
+            String id = topic.topicId().isZero() ? "" : "\tTopicId: " + topic.topicId();
+            out.println("Topic: " + topic.name() + id + "\tPartitionCount: "
                     + sorted.size() + "\tReplicationFactor: " + replicas + "\tConfigs: " + own);
         }
         if (given.has("--topics-with-overrides")) return;

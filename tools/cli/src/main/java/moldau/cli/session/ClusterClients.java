@@ -99,7 +99,9 @@ public final class ClusterClients implements AutoCloseable {
         try {
             return admin().quorum().describe().partition().leaderId();
         } catch (Refused | Unreachable e) {
-            return -1;
+            // With ZooKeeper one of the brokers is the controller.
+            boolean hasNoQuorum = e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION;
+            return hasNoQuorum ? admin().describeCluster().controllerId() : -1;
         }
     }
 

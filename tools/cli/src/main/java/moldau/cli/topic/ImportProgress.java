@@ -1,6 +1,7 @@
 package moldau.cli.topic;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
@@ -8,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -78,9 +80,16 @@ final class ImportProgress {
         else if (hashCount == 2) openJournal();
     }
 
+    /// Without topic ids, as before Apache Kafka 2.8, an import must not continue the journal of another topic.
+    private String topicIdentity() {
+        var id = cluster.topic(topic).topicId();
+        if (!id.isZero()) return id.toString();
+        String name = cluster.admin().describeCluster().clusterId() + '/' + topic;
+        return UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
     private void openJournal() {
-        journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), identity[0],
-                identity[hashCount - 1]);
+        journal = ImportJournal.of(terminal, topicIdentity(), identity[0], identity[hashCount - 1]);
         earlier = journal.read();
         for (int i = 0; i < hashCount; i++) compare(hashes[i]);
     }

@@ -150,7 +150,8 @@ public final class Topic {
             return;
         }
         out.println(name + ": " + count(sorted.size(), "partition") + ", "
-                + count(Topics.replicas(topic), "replica") + ", id " + topic.topicId());
+                + count(Topics.replicas(topic), "replica")
+                + (topic.topicId().isZero() ? "" : ", id " + topic.topicId()));
         if (!durability.isEmpty()) out.println("durability: " + durability.getFirst().value());
         configs.forEach((key, value) -> out.println("  " + key + "=" + value));
         out.println();
