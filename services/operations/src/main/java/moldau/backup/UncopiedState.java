@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ public final class UncopiedState {
     /// Sources of a setting, as DescribeConfigs numbers them.
     private static final byte OF_ONE_BROKER = 2;
     private static final byte BUILT_IN = 5;
-    private static final String TOKEN_KEY = "delegation.token.secret.key";
+    private static final Set<String> TOKEN_KEYS = Set.of("delegation.token.secret.key", "delegation.token.master.key");
 
     private final Admin admin;
     /// The settings of each broker, read when they are first needed.
@@ -63,7 +64,9 @@ public final class UncopiedState {
             Collection<String> items = list.get();
             return items.isEmpty() ? Optional.empty() : Optional.of(kind + ": " + some(items));
         } catch (Refused | Unreachable e) {
-            boolean lacksFeature = e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION;
+            // Apache Kafka had SCRAM users long before it could list them.
+            boolean lacksFeature = e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION
+                    && kind != StateKind.USERS;
             return lacksFeature ? Optional.empty() : Optional.of(kind + ", if there are any: " + e.getMessage());
         }
     }
@@ -87,7 +90,7 @@ public final class UncopiedState {
             // Only check whether tokens are enabled. Listing them would return just some, and would transfer their
             // secrets.
             case DELEGATION_TOKENS -> brokers().values().stream().flatMap(List::stream)
-                    .anyMatch(it -> it.name().equals(TOKEN_KEY) && it.configSource() != BUILT_IN)
+                    .anyMatch(it -> TOKEN_KEYS.contains(it.name()) && it.configSource() != BUILT_IN)
                     ? List.of("all that were issued") : List.of();
             case DELETED_TOPICS -> new TopicTrash(admin).list().stream().map(each -> each.name()).distinct().toList();
             case MIRRORS -> MirrorDefinition.all(MirrorStatus.settings(admin)).values().stream()
@@ -114,7 +117,8 @@ public final class UncopiedState {
         return admin.configs(Admin.BROKER, "", null);
     }
 
-    private Map<Integer, List<Config>> brokers() {
+    /// Returns all settings of each broker, by its id.
+    public Map<Integer, List<Config>> brokers() {
         if (brokers != null) return brokers;
         var read = new TreeMap<Integer, List<Config>>();
         for (MetadataResponse.Broker each : admin.links().metadata(List.of(), false).brokers()) {

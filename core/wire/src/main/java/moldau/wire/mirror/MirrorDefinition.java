@@ -56,6 +56,9 @@ public record MirrorDefinition(
     /// The client settings that say nothing about the connection to the source's brokers.
     private static final Set<String> OWN = Set.of(REGISTRY, ACCEPTS_LEFT_OUT, ENDED_LEVEL, CREDENTIALS_FILE);
     private static final List<String> RESERVED = List.of("__", "_confluent", "_redpanda");
+    /// ksqlDB, Debezium and Amazon's Kafka Connect are applications, although their topics have such names.
+    private static final List<String> OF_APPLICATIONS =
+            List.of("_confluent-ksql-", "__debezium-heartbeat", "__amazon_msk_connect_");
 
     public static String key(String mirror, String field) {
         return PREFIX + mirror + '.' + field;
@@ -81,7 +84,17 @@ public record MirrorDefinition(
 
     /// Whether a topic belongs to a cluster and not to its users, so that no mirror copies it.
     public static boolean isReserved(String topic) {
-        return RESERVED.stream().anyMatch(topic::startsWith);
+        return RESERVED.stream().anyMatch(topic::startsWith) && !isOfApplication(topic);
+    }
+
+    /// Whether a topic is an application's, and not that of a cluster or a registry.
+    public static boolean isOfApplication(String topic) {
+        return !topic.startsWith("_") || OF_APPLICATIONS.stream().anyMatch(topic::startsWith);
+    }
+
+    /// Whether [#topics] spells out how the name of a reserved topic begins.
+    public boolean namesPrefixOf(String topic) {
+        return RESERVED.stream().anyMatch(each -> topic.startsWith(each) && topics.contains(each));
     }
 
     /// Whether this mirror copies `topic` if [#topics] matches it.

@@ -97,7 +97,7 @@ final class AccessCopier {
 
     private CompletableFuture<Void> quotas(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         var answered = source.askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
-        return answered.thenCompose(answer -> {
+        return MirrorFailure.ifSupported(answered, QuotaChanges.UNSUPPORTED).thenCompose(answer -> {
             QuotaChanges changes = QuotaChanges.of(mirror, answer, target, this::present, seenQuotas, notes);
             return LoopFutures.each(changes.values().keySet(), 1, each -> set(each, changes.values().get(each), notes))
                     .thenRun(() -> seenQuotas = changes.seen());

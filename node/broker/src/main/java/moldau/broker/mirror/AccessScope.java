@@ -43,8 +43,7 @@ public final class AccessScope {
         }
     }
 
-    /// A topic that a failback is about to take over counts as mirrored. Names that begin with `_` are no
-    /// application's.
+    /// A topic that a failback is about to take over counts as mirrored.
     ///
     /// @param coming the topics that the mirror is about to create
     public static AccessScope of(
@@ -56,7 +55,7 @@ public final class AccessScope {
             TopicMirror here = local.mirrorOf(topic);
             if (here == null ? mirror.isFailback() && selected.matches(topic) : here.name().equals(mirror.name())) {
                 if (!MirrorDefinition.isReserved(topic)) mirrored.add(topic);
-            } else if ((here == null || here.isClosing()) && !topic.startsWith("_")) {
+            } else if ((here == null || here.isClosing()) && MirrorDefinition.isOfApplication(topic)) {
                 writable.add(topic);
             }
         }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
@@ -66,12 +65,12 @@ final class GroupCopier {
         }
         CompletableFuture<Void> tidied = forgets && !sent.isEmpty() ? forgetExpiredGroups() : LoopFutures.done();
         return tidied.thenCompose(_ -> read(mirror, source, false, notes)).thenCompose(groups ->
-                copySettings(mirror, source, groups.keySet(), notes).thenCompose(_ -> commit(mirror, groups, notes)));
+                copySettings(mirror, source, groups, notes).thenCompose(_ -> commit(mirror, groups, notes)));
     }
 
     /// @param readers the groups that have offsets in the mirror's topics
-    private CompletableFuture<Void> copySettings(
-            MirrorDefinition mirror, SourceCluster source, Set<String> readers, MirrorNotes notes) {
+    private CompletableFuture<Void> copySettings(MirrorDefinition mirror, SourceCluster source,
+            Map<String, Map<TopicPartition, Committed>> readers, MirrorNotes notes) {
         if (!mirror.copies().contains("groups")) return LoopFutures.done();
         return LoopFutures.noting(settings.copy(mirror, source, readers, notes), notes::problem);
     }

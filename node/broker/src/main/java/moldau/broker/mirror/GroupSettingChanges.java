@@ -14,14 +14,16 @@ import moldau.wire.message.ListConfigResourcesRequest;
 import moldau.wire.message.ListConfigResourcesResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
-/// Decides which settings of groups a mirror sets and removes. They say how a queue delivers its records, so a group
-/// that reads the mirror's topics is incomplete without them.
+/// Decides which settings of groups a mirror sets and removes. They say how a queue delivers its records, so a queue
+/// on the mirror's topics is incomplete without them. For other groups, missing settings are only named.
 ///
 /// A setting is removed only if the mirror has seen the source have it. A group that also reads writable topics here is
 /// an application of this cluster, and is never changed.
 ///
 /// @param readers the groups that have offsets in the mirror's topics at the source
-public record GroupSettingChanges(MirrorDefinition mirror, LocalTopics local, Set<String> readers, MirrorNotes notes) {
+/// @param queues the share groups among them
+public record GroupSettingChanges(
+        MirrorDefinition mirror, LocalTopics local, Set<String> readers, Set<String> queues, MirrorNotes notes) {
     /// Asks for the groups that have settings. Apache Kafka knows this request from 4.1 on.
     public static final ListConfigResourcesRequest CONFIGURED =
             ListConfigResourcesRequest.DEFAULT.withResourceTypes(List.of(ConfigResource.GROUP));
@@ -45,9 +47,11 @@ public record GroupSettingChanges(MirrorDefinition mirror, LocalTopics local, Se
     }
 
     /// Returns what the group sets at the source; null if the source refuses to say.
-    public Map<String, String> theirs(DescribeConfigsResponse.Resource group) {
+    ///
+    /// @param mayDelay whether the source may run Moldau, whose queues would deliver jobs early without their settings
+    public Map<String, String> theirs(DescribeConfigsResponse.Resource group, boolean mayDelay) {
         if (group.errorCode() == Errors.NONE) return own(group.configs());
-        lacks(group.resourceName(),
+        lacks(group.resourceName(), mayDelay,
                 MirrorFailure.text(group.errorCode(), "reading them takes DescribeConfigs on the group", null));
         return null;
     }
@@ -79,8 +83,12 @@ public record GroupSettingChanges(MirrorDefinition mirror, LocalTopics local, Se
     }
 
     void lacks(String group, String why) {
+        lacks(group, true, why);
+    }
+
+    private void lacks(String group, boolean mattersToQueue, String why) {
         String text = "the settings of group " + Printable.escape(group) + ": " + why;
-        if (readers.contains(group)) notes.leftOut(text);
+        if (mattersToQueue && queues.contains(group)) notes.leftOut(text);
         else notes.notCopied(text);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import moldau.log.TopicPartition;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.ListConfigResourcesResponse;
@@ -23,9 +24,11 @@ final class GroupSettingsCopier {
     }
 
     /// @param readers the groups that have offsets in the mirror's topics at the source
-    CompletableFuture<Void> copy(
-            MirrorDefinition mirror, SourceCluster source, Set<String> readers, MirrorNotes notes) {
-        var rules = new GroupSettingChanges(mirror, target, readers, notes);
+    CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source,
+            Map<String, Map<TopicPartition, GroupOffsetReader.Committed>> readers, MirrorNotes notes) {
+        var queues = new TreeSet<>(readers.keySet());
+        queues.removeIf(each -> readers.get(each).values().stream().noneMatch(GroupOffsetReader.Committed::isShare));
+        var rules = new GroupSettingChanges(mirror, target, readers.keySet(), queues, notes);
         var theirs = new TreeMap<String, Map<String, String>>();
         var listed = source.askAny(GroupSettingChanges.CONFIGURED, ListConfigResourcesResponse.class);
         return MirrorFailure.ifSupported(listed, ListConfigResourcesResponse.DEFAULT).thenCompose(answer -> {
@@ -33,8 +36,8 @@ final class GroupSettingsCopier {
             groups.addAll(seen.keySet());
             return LoopFutures.inChunks(groups, AT_ONCE, chunk -> source
                     .askAny(GroupSettingChanges.describe(chunk), DescribeConfigsResponse.class)
-                    .thenAccept(described -> described.results()
-                            .forEach(each -> theirs.compute(each.resourceName(), (_, _) -> rules.theirs(each)))));
+                    .thenAccept(described -> described.results().forEach(each ->
+                            theirs.compute(each.resourceName(), (_, _) -> rules.theirs(each, source.mayRunMoldau)))));
         }).thenCompose(_ -> follow(rules, theirs));
     }
 

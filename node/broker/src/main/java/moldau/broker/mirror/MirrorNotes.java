@@ -30,7 +30,12 @@ public final class MirrorNotes {
 
     /// As [#notCopied], with one note for all topics that lack the same.
     public void notCopiedOf(String what, String topic) {
-        byTopics.computeIfAbsent(what, _ -> new TreeSet<>()).add(topic);
+        notCopiedTopic(what + " of", topic);
+    }
+
+    /// As [#notCopied], with one note that lists all topics after the same `opening`.
+    void notCopiedTopic(String opening, String topic) {
+        byTopics.computeIfAbsent(opening, _ -> new TreeSet<>()).add(topic);
     }
 
     public void leftOut(String text) {
@@ -41,7 +46,7 @@ public final class MirrorNotes {
         return kept.containsKey(MirrorReport.Kind.LEFT_OUT);
     }
 
-    void waiting(String text) {
+    public void waiting(String text) {
         add(MirrorReport.Kind.WAITING, text);
     }
 
@@ -77,7 +82,7 @@ public final class MirrorNotes {
             all.add(new MirrorReport.Note(mirror, kind, "and " + dropped.get(kind) + " more"));
         });
         byTopics.forEach((what, topics) ->
-                all.add(new MirrorReport.Note(mirror, MirrorReport.Kind.NOT_COPIED, what + " of " + some(topics))));
+                all.add(new MirrorReport.Note(mirror, MirrorReport.Kind.NOT_COPIED, what + ' ' + some(topics))));
         return all;
     }
 

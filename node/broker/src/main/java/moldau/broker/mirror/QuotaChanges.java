@@ -22,6 +22,10 @@ import moldau.wire.mirror.MirrorDefinition;
 /// @param values a null value removes the quota
 /// @param seen what the next decision is to know of the source
 public record QuotaChanges(Map<Quota, Double> values, Set<Quota> seen) {
+    /// Stands for the response of a source that does not know the request.
+    public static final DescribeClientQuotasResponse UNSUPPORTED =
+            DescribeClientQuotasResponse.DEFAULT.withErrorCode(Errors.UNSUPPORTED_VERSION);
+
     public record Quota(List<AlterClientQuotasRequest.Entity> entity, String key) {
         @Override
         public String toString() {
@@ -35,6 +39,10 @@ public record QuotaChanges(Map<Quota, Double> values, Set<Quota> seen) {
     /// @param seen from the last decision; empty for the first
     public static QuotaChanges of(MirrorDefinition mirror, DescribeClientQuotasResponse answer, LocalTopics local,
             Function<Quota, Double> present, Set<Quota> seen, MirrorNotes notes) {
+        if (answer.errorCode() == Errors.UNSUPPORTED_VERSION) {
+            notes.notCopied("quotas, if there are any: Apache Kafka before 2.6 shows them only in ZooKeeper");
+            return new QuotaChanges(Map.of(), seen);
+        }
         if (answer.errorCode() != Errors.NONE) {
             notes.leftOut(MirrorFailure.text(answer.errorCode(), "quotas, which the source refuses", null));
             return new QuotaChanges(Map.of(), seen);

@@ -3,9 +3,11 @@ package moldau.broker.mirror;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -24,8 +26,10 @@ import moldau.broker.security.OutgoingLogins;
 import moldau.log.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.conversation.ClusterPermission;
 import moldau.wire.conversation.Link;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.MetadataRequest;
@@ -48,11 +52,16 @@ final class SourceCluster implements BrokerCalls {
     /// The last version of Metadata that tells what the user may do on the cluster.
     private static final int CLUSTER_OPERATIONS_UNTIL = 10;
 
+    /// False while the settings of its topics show that it does not.
+    boolean mayRunMoldau = true;
+
     private final MirrorDefinition definition;
     private final Link.Way way;
     private final Peers peers;
     private final Map<Integer, Endpoint> brokers = new TreeMap<>();
     private final Map<String, Topic> topics = new TreeMap<>();
+    /// For topics without an id, the brokers that have told less than is known since the last one that did not.
+    private final Map<String, Set<Endpoint>> dissenters = new HashMap<>();
     /// Null without SASL.
     private Mechanism login;
     private int turn;
@@ -178,10 +187,10 @@ final class SourceCluster implements BrokerCalls {
 
     private CompletableFuture<Void> refresh(Endpoint at, Collection<String> names) {
         return BrokerCalls.call(peers.at(at), about(names), Short.MAX_VALUE, MetadataResponse.class)
-                .thenAccept(answer -> learn(answer, names));
+                .thenAccept(answer -> learn(at, answer, names));
     }
 
-    private void learn(MetadataResponse answer, Collection<String> asked) {
+    private void learn(Endpoint from, MetadataResponse answer, Collection<String> asked) {
         MirrorFailure.check(answer.errorCode(), "the source's metadata");
         if (answer.brokers().isEmpty()) throw new MirrorFailure("the source names no broker");
         brokers.clear();
@@ -193,7 +202,7 @@ final class SourceCluster implements BrokerCalls {
         for (MetadataResponse.Topic each : answer.topics()) {
             if (each.name() == null) continue;
             unseen.remove(each.name());
-            if (each.errorCode() == Errors.NONE) learn(each);
+            if (each.errorCode() == Errors.NONE) learn(from, each);
             else missed(each.name(), each.errorCode());
         }
         if (asked != null) return;
@@ -203,10 +212,11 @@ final class SourceCluster implements BrokerCalls {
         }
     }
 
-    private void learn(MetadataResponse.Topic heard) {
+    private void learn(Endpoint from, MetadataResponse.Topic heard) {
         String id = heard.topicId().isZero() ? "" : heard.topicId().toString();
         Topic known = topics.get(heard.name());
-        boolean isSame = known != null && known.id().equals(id) && !known.isGone();
+        boolean isSame = known != null && known.id().equals(id) && !known.isGone()
+                && !(id.isEmpty() && isRecreated(known, from, heard));
         Map<Integer, Leader> leaders = isSame ? known.leaders() : new TreeMap<>();
         for (MetadataResponse.Partition each : heard.partitions()) {
             leaders.merge(each.partitionIndex(), new Leader(each.leaderId(), each.leaderEpoch()),
@@ -216,7 +226,22 @@ final class SourceCluster implements BrokerCalls {
                 CarriedSettings.replicationFactor(heard), 0, Errors.NONE));
     }
 
+    /// Partitions and leader epochs of one topic only grow. One broker that tells less is behind, but if all do, the
+    /// topic is a new one.
+    private boolean isRecreated(Topic known, Endpoint from, MetadataResponse.Topic heard) {
+        boolean tellsLess = heard.partitions().size() < known.leaders().size() || heard.partitions().stream().anyMatch(
+                it -> known.leaders().get(it.partitionIndex()) instanceof Leader was && it.leaderEpoch() < was.epoch());
+        if (tellsLess) {
+            Set<Endpoint> all = dissenters.computeIfAbsent(known.name(), _ -> new HashSet<>());
+            all.add(from);
+            if (!all.containsAll(brokers.values())) return false;
+        }
+        dissenters.remove(known.name());
+        return tellsLess;
+    }
+
     private void missed(String name, short error) {
+        dissenters.remove(name);
         Topic known = topics.getOrDefault(name, new Topic(name, "", false, new TreeMap<>(), 0, 0, error));
         topics.put(name, new Topic(name, known.id(), known.isInternal(), known.leaders(), known.replicas(),
                 Math.min(MISSES_MAX, known.misses() + 1), error));
@@ -236,8 +261,12 @@ final class SourceCluster implements BrokerCalls {
     /// Whether the source says that the mirror's user may describe the cluster.
     CompletableFuture<Boolean> mayDescribeCluster() {
         var request = MetadataRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true);
-        return BrokerCalls.call(peers.at(next()), request, CLUSTER_OPERATIONS_UNTIL, MetadataResponse.class).thenApply(
-                answer -> (answer.clusterAuthorizedOperations() & 1 << AclOperation.DESCRIBE.code()) != 0);
+        return BrokerCalls.call(peers.at(next()), request, CLUSTER_OPERATIONS_UNTIL, MetadataResponse.class)
+                .thenCompose(answer -> ClusterPermission
+                        .byOperations(answer.clusterAuthorizedOperations(), AclOperation.DESCRIBE)
+                        .map(CompletableFuture::completedFuture)
+                        .orElseGet(() -> askAny(ClusterPermission.PROBE, DescribeAclsResponse.class)
+                                .thenApply(acls -> ClusterPermission.byProbe(acls, AclOperation.DESCRIBE))));
     }
 
     /// Asks the leaders for [#EARLIEST] or [#LATEST]. A partition that gives no answer is left out.

@@ -18,11 +18,16 @@ import moldau.wire.mirror.TopicMirror;
 public final class SourceSettings {
     /// These are copied even where they are defaults of the source.
     private static final List<String> ALWAYS = CarriedSettings.OF_RECORDS;
-    /// These are copied where the topic sets them. All others, such as `min.insync.replicas`, belong to the cluster.
+    private static final String BEFORE = "message.timestamp.before.max.ms";
+    private static final String AFTER = "message.timestamp.after.max.ms";
+    /// Before Apache Kafka 4.0, this limits timestamps in each direction that has no limit of its own.
+    private static final String DIFFERENCE = "message.timestamp.difference.max.ms";
+    private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
+    /// These are copied where the topic sets them, or inherits another value than our default. All others, such as
+    /// `min.insync.replicas`, belong to the cluster.
     private static final List<String> IF_SET = List.of("compression.type", "compression.gzip.level",
             "compression.lz4.level", "compression.zstd.level", "segment.bytes", "segment.ms", "segment.jitter.ms",
-            "min.cleanable.dirty.ratio", "message.timestamp.before.max.ms", "message.timestamp.after.max.ms",
-            "moldau.schema.required");
+            "min.cleanable.dirty.ratio", BEFORE, AFTER, "max.decompressed.message.bytes", "moldau.schema.required");
     private static final List<String> FOLLOWED = Stream.concat(ALWAYS.stream(), IF_SET.stream()).toList();
     /// These are copied when a topic is created, if this cluster has remote storage.
     private static final List<String> TIERED = List.of(
@@ -41,9 +46,31 @@ public final class SourceSettings {
             boolean counts = ALWAYS.contains(each.name()) || each.configSource() == SET_ON_TOPIC;
             if (counts && each.value() != null) theirs.put(each.name(), each.value());
         }
+        Map<String, String> inEffect = CarriedSettings.values(described);
+        theirs.remove(DIFFERENCE);
+        for (String key : List.of(BEFORE, AFTER)) {
+            boolean isUnlimited = inEffect.getOrDefault(key, NO_LIMIT).equals(NO_LIMIT);
+            if (isUnlimited && inEffect.containsKey(DIFFERENCE)) inEffect.put(key, inEffect.get(DIFFERENCE));
+        }
+        for (String key : IF_SET) {
+            String value = inEffect.get(key);
+            if (value != null && (theirs.containsKey(key) || !isDefault(key, value))) theirs.put(key, value);
+        }
+        // Old releases took any negative time for no limit. Without the setting, the copy would delete its records.
+        theirs.computeIfPresent("retention.ms", (_, value) -> value.startsWith("-") ? "-1" : value);
     }
 
-    /// Returns those that the topic sets, and the defaults that decide which records it has.
+    /// Whether a topic has this value unless something sets another.
+    private static boolean isDefault(String key, String value) {
+        return value.equals(String.valueOf(TopicSettings.TABLE.get(key).preset()));
+    }
+
+    /// Whether a topic with these settings is described by a broker of Moldau.
+    public static boolean areOfMoldau(List<DescribeConfigsResponse.Config> described) {
+        return described.stream().anyMatch(each -> each.name().startsWith("moldau."));
+    }
+
+    /// Returns those that the topic sets, and the inherited ones that its applications can notice.
     public Map<String, String> all() {
         return theirs;
     }

@@ -4,11 +4,12 @@ import com.google.re2j.Pattern;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Printable;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.TopicMirror;
 
-/// Decides which topics of the source a mirror copies, and says why it does not copy the others that it selects.
+/// Decides which topics of the source a mirror copies, and says why it does not copy the others.
 public final class TopicChoice {
     private static final String SCHEMAS_ON_BOTH_SIDES = "the schemas. Both registries give out ids, so records may be"
             + " read with the wrong schema. To compare and import them, add --schemas-from to the mirror.";
@@ -74,6 +75,7 @@ public final class TopicChoice {
             noteReplicas(topic, local.outline(topic.name()).replicas(), notes);
         } else if (!selects(topic)) {
             if (isSchemas && mirror.registry() == null) noteSchemas(topic, notes);
+            else if (!isSchemas && !topic.isInternal()) noteUnselected(topic.name(), notes);
         } else if (here != null) {
             String text = "topic " + topic.name() + ", which belongs to mirror " + here.name();
             if (isCopyOf(here, topic)) notes.notCopied(text);
@@ -82,6 +84,17 @@ public final class TopicChoice {
             notes.leftOut(isSchemas ? SCHEMAS_ON_BOTH_SIDES : "topic " + topic.name() + ", which was promoted here"
                     + " before. After a rehearsal, delete it here to copy it again. For a standby, run: moldau mirror"
                     + " alter " + mirror.name() + " --failback");
+        }
+    }
+
+    private void noteUnselected(String topic, MirrorNotes notes) {
+        if (!pattern.matches(topic)) {
+            boolean hasMoved = local.mirrorOf(topic) != null || local.setting(topic, TopicMirror.PROMOTED_AT) != null;
+            if (!hasMoved) notes.notCopiedTopic("topics that --topics does not match:", topic);
+        } else if (mirror.namesPrefixOf(topic)) {
+            notes.leftOut("topic " + Printable.escape(topic) + ", whose name is reserved for a cluster's own topics");
+        } else {
+            notes.notCopiedTopic("topics whose names are reserved for a cluster's own:", topic);
         }
     }
 

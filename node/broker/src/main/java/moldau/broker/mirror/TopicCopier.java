@@ -103,6 +103,7 @@ final class TopicCopier {
 
     private CompletableFuture<Void> follow(MirrorDefinition mirror, SourceCluster source, SourceCluster.Topic topic,
             List<DescribeConfigsResponse.Config> described) {
+        source.mayRunMoldau = SourceSettings.areOfMoldau(described);
         var theirs = new SourceSettings(topic.name(), described);
         Map<String, String> changes = theirs.changes(target, hasRemoteStorage);
         uncopied.put(topic.name(), theirs.uncopied(target, changes));

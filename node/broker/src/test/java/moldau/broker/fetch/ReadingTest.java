@@ -20,6 +20,7 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
 import moldau.broker.partition.Waiter;
 import moldau.broker.storage.AssignedPartitions;
+import moldau.log.BookkeepingSearch;
 import moldau.log.LogSettings;
 import moldau.replication.isr.Leading;
 import moldau.wire.Errors;
@@ -118,6 +119,35 @@ class ReadingTest {
         assertEquals(List.of(false, false, true), whichBatchesHaveRecords(broker));
         broker.asked.getFirst().bytesMax = 1;
         assertEquals(List.of(false, false, true), whichBatchesHaveRecords(broker));
+    }
+
+    @Test
+    void aFilteredConsumerGetsNoBookkeepingAtTheEndOrBetweenRecords() {
+        var broker = new Broker(1, Weather.CALM);
+        broker.reader = new Reading.Reader(-1, -1, false, false, null, null, 0, true);
+        Partition partition = broker.shard(0).partition(TwoLoops.TOPIC, 0);
+        Asked asked = broker.asked.getFirst();
+        broker.append(0);
+        broker.universe.run(SECOND);
+        for (int i = 0; i < 4; i++) {
+            broker.on(broker.shard(0).loop(), () -> ForeignProducers.forget(partition));
+            broker.universe.run(SECOND);
+        }
+        assertEquals(List.of(true), whichBatchesHaveRecords(broker));
+        assertEquals(5, partition.log().endOffset());
+        assertEquals(1, BookkeepingSearch.endBeforeResets(partition.log(), 5));
+
+        asked.fetchOffset = 1;
+        assertEquals(Errors.NONE, broker.errorOfRead());
+        assertEquals(0, asked.recordBytes());
+        assertEquals(1, asked.highWatermark);
+
+        for (int i = 0; i < 2; i++) broker.append(0);
+        broker.universe.run(SECOND);
+        assertEquals(List.of(true, true), whichBatchesHaveRecords(broker));
+        asked.bytesMax = 1;
+        assertEquals(List.of(true), whichBatchesHaveRecords(broker));
+        assertEquals(7, BookkeepingSearch.endBeforeResets(partition.log(), 7));
     }
 
     private static List<Boolean> whichBatchesHaveRecords(Broker broker) {

@@ -1,5 +1,6 @@
 package moldau.broker.mirror;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,5 +48,25 @@ class TopicChoiceTest {
             assertTrue(isLeftOutBySecondMirror(topic, "", "b"), topic);
             assertTrue(isLeftOutBySecondMirror(topic, "", ""), topic);
         }
+    }
+
+    private static List<String> notesOn(String topic, String pattern) {
+        var mirror = MirrorDefinition.parse("old", Map.of("source", "a:1", "state", "1 running", "topics", pattern));
+        var choice = new TopicChoice(mirror, new Copied("other", ""));
+        var offer = new TopicChoice.Offer(topic, "", false, 1, 1);
+        var notes = new MirrorNotes();
+        choice.note(offer, notes);
+        assertEquals(notes.of("old").isEmpty(), choice.wants(offer), topic);
+        return notes.of("old").stream().filter(each -> each.text().contains(topic))
+                .map(each -> each.kind().toString()).toList();
+    }
+
+    @Test
+    void everyTopicIsCopiedOrNamed() {
+        assertEquals(List.of(), notesOn("_confluent-ksql-default__command_topic", ".*"));
+        assertEquals(List.of(), notesOn("__debezium-heartbeat.shop", ".*"));
+        assertEquals(List.of("not copied"), notesOn("_confluent-metrics", ".*"));
+        assertEquals(List.of("left out"), notesOn("_confluent-metrics", "orders|_confluent-.*"));
+        assertEquals(List.of("not copied"), notesOn("payments", "orders"));
     }
 }

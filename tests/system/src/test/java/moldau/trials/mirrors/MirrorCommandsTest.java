@@ -149,7 +149,7 @@ class MirrorCommandsTest {
         target.moldau(create).orFail();
         target.awaitStatus("orders-0 copying 0 5 5 0");
         String status = target.awaitStatus("ACLs on the cluster for");
-        assertTrue(status.contains("Create them here: mirror") && !status.contains("other"), status);
+        assertTrue(status.contains("Create them here: mirror") && !status.contains("other-0"), status);
         // A passing problem of the brokers' first rounds fails a comparison.
         await(() -> "verify to succeed",
                 () -> target.moldau("mirror", "verify", "old", "--command-config", file.toString()).exit() == 0);

@@ -53,6 +53,11 @@ record AccessPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTo
     }
 
     private static DescribeClientQuotasResponse quotas(Admin admin) {
-        return admin.links().askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
+        try {
+            return admin.links().askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
+        } catch (Refused e) {
+            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+            return QuotaChanges.UNSUPPORTED;
+        }
     }
 }

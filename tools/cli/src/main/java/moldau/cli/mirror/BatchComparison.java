@@ -2,6 +2,7 @@ package moldau.cli.mirror;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -39,11 +40,19 @@ final class BatchComparison {
         Batch ours = target.get();
         while ((theirs != null || ours != null) && comparison.difference.isEmpty()) {
             int order = theirs == null ? 1 : ours == null ? -1 : Long.compare(theirs.lastOffset(), ours.lastOffset());
+            if (isCompacted && order != 0 && wereOneMessageSet(theirs, ours)) order = 0;
             comparison.compare(order <= 0 ? theirs : null, order >= 0 ? ours : null);
             if (order <= 0) theirs = source.get();
             if (order >= 0) ours = target.get();
         }
         return comparison;
+    }
+
+    /// A compressed message of the formats 0 and 1 does not keep its last offset when compaction removes that record.
+    private static boolean wereOneMessageSet(Batch theirs, Batch ours) {
+        if (theirs == null || ours == null || !theirs.isLegacy() && !ours.isLegacy()) return false;
+        return theirs.isIntact() && ours.isIntact()
+                && !Collections.disjoint(checksums(theirs).keySet(), checksums(ours).keySet());
     }
 
     /// Returns the number of records, markers included, that are equal on both sides.

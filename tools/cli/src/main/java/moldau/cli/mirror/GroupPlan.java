@@ -13,6 +13,8 @@ import moldau.client.TopicPartition;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.ShareStateCopy;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.conversation.ClusterPermission;
+import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -42,7 +44,10 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
 
     static boolean mayListAll(Admin admin) {
         int operations = admin.describeCluster(false, true).clusterAuthorizedOperations();
-        return (operations & 1 << AclOperation.DESCRIBE.code()) != 0;
+        return ClusterPermission.byOperations(operations, AclOperation.DESCRIBE).orElseGet(() -> {
+            DescribeAclsResponse acls = admin.links().askAny(ClusterPermission.PROBE, DescribeAclsResponse.class);
+            return ClusterPermission.byProbe(acls, AclOperation.DESCRIBE);
+        });
     }
 
     static boolean lacksCoordinator(Admin admin) {

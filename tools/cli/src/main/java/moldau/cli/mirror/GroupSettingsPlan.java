@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.broker.mirror.GroupSettingChanges;
+import moldau.broker.mirror.SourceSettings;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.wire.Errors;
@@ -19,13 +20,18 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
     void compare(Set<String> topics) {
         ListConfigResourcesResponse listed = configured();
         if (listed.errorCode() == Errors.NONE && listed.configResources().isEmpty()) return;
-        var rules = new GroupSettingChanges(mirror, local, readers(source, topics), found.notes);
+        Set<String> readers = readers(source, topics);
+        Set<String> queues = source.groups().list(List.of(), List.of("share")).stream()
+                .map(ListGroupsResponse.Group::groupId).filter(readers::contains).collect(Collectors.toSet());
+        var rules = new GroupSettingChanges(mirror, local, readers, queues, found.notes);
+        boolean mayDelay = ClusterTopics.describe(source, topics.stream().limit(1).toList()).values().stream()
+                .allMatch(SourceSettings::areOfMoldau);
         Set<String> inUse = readers(target, local.names().stream()
                 .filter(each -> local.mirrorOf(each) == null && !topics.contains(each)).collect(Collectors.toSet()));
         var request = GroupSettingChanges.describe(rules.groups(listed));
         if (request.resources().isEmpty()) return;
         for (var each : source.links().askAny(request, DescribeConfigsResponse.class).results()) {
-            Map<String, String> theirs = rules.theirs(each);
+            Map<String, String> theirs = rules.theirs(each, mayDelay);
             if (theirs != null) compare(rules, each.resourceName(), theirs, inUse.contains(each.resourceName()));
         }
     }
@@ -53,7 +59,7 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
         if (changes.isEmpty() || !rules.mayChange(group, isInUse)) return;
         changes.forEach((key, value) -> {
             String setting = key + '=' + value + " of group " + group;
-            if (rules.readers().contains(group)) found.change("set " + setting, setting);
+            if (rules.queues().contains(group)) found.change("set " + setting, setting);
             else if (mirror.phase().isOver()) found.notes.notCopied(setting);
             else found.change("set " + setting);
         });

@@ -1,6 +1,7 @@
 package moldau.cli.mirror;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
@@ -57,8 +58,13 @@ public final class MirrorCommand {
     }
 
     static void say(Terminal terminal, String line) {
-        terminal.out().println(Printable.escape(line));
+        terminal.out().println(printable(line));
         terminal.out().flush();
+    }
+
+    /// Escapes word by word, because [Printable] would cut a list of topics or settings short.
+    static String printable(String line) {
+        return Stream.of(line.split(" ", -1)).map(Printable::escape).collect(Collectors.joining(" "));
     }
 
     /// @param changes each begins with a verb

@@ -47,7 +47,7 @@ final class MirrorListing {
         if (!status.topics().isEmpty()) (byPartition ? partitions(status) : topics(status)).print(terminal.out());
         printStopped(terminal, mirror.name(), status.stopped());
         for (MirrorReport.Note each : status.notes()) {
-            terminal.out().println(each.kind() + ": " + Printable.escape(each.text()));
+            terminal.out().println(each.kind() + ": " + MirrorCommand.printable(each.text()));
         }
     }
 

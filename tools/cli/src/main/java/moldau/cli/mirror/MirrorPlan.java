@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import moldau.backup.UncopiedState;
 import moldau.broker.mirror.AccessScope;
@@ -23,6 +22,7 @@ import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.StateKind;
+import moldau.wire.message.Api;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -45,8 +45,7 @@ final class MirrorPlan {
     private final PlanFindings found;
     private final UncopiedState uncopiedThere;
     private final UncopiedState uncopiedHere;
-    /// The topics that the mirror copies or is about to copy.
-    private final Set<String> copied = new TreeSet<>();
+    private final Set<String> copied;
     /// The configs of one target broker, loaded lazily.
     private Map<String, String> broker;
     private int brokerCount;
@@ -58,6 +57,7 @@ final class MirrorPlan {
         this.local = local;
         this.choice = new TopicChoice(mirror, local);
         this.found = new PlanFindings(mirror);
+        this.copied = found.topics;
         this.uncopiedThere = new UncopiedState(source);
         this.uncopiedHere = new UncopiedState(target);
     }
@@ -65,12 +65,26 @@ final class MirrorPlan {
     /// @param registry the URL of the source's schema registry; null if none is known
     static PlanFindings of(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, String registry) {
         var plan = new MirrorPlan(source, target, mirror, local);
+        plan.compareBrokers();
         // Topics come first, because they determine which groups, ACLs and schemas belong to the mirror.
         plan.found.attempt("the topics", plan::topics);
         var kinds = new LinkedHashSet<>(LISTED_FIRST);
         kinds.addAll(List.of(StateKind.values()));
         for (StateKind each : kinds) plan.found.attempt("the " + each, plan.comparison(each, registry));
         return plan.found;
+    }
+
+    /// These findings only inform, so a user who may not read the brokers' settings can still verify and promote.
+    private void compareBrokers() {
+        try {
+            if (source.features().apiKeys().stream()
+                    .anyMatch(it -> it.apiKey() == Api.FETCH.key() && it.minVersion() < Api.FETCH.versionMin())) {
+                found.notes.notCopied("support for clients older than Apache Kafka 2.1. Upgrade those first");
+            }
+            new BrokerSettingsPlan(found).compare(uncopiedThere.brokers().values(), uncopiedHere.brokers().values());
+        } catch (Refused | Unreachable e) {
+            found.notes.notCopied("broker settings that applications can notice, if any differ: " + e.getMessage());
+        }
     }
 
     private Runnable comparison(StateKind kind, String registry) {

@@ -72,7 +72,7 @@ final class MirrorPromote {
                     : new MirrorComparison(source, admin, given, !given.has(SKIP_RECORDS));
             SourceFence fence = given.has(SourceFence.OPTION) ? new SourceFence(source, admin) : null;
             if (fence != null) fence.check(comparison.topics(status));
-            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(status, comparison);
+            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(source, status, comparison);
             if (!status.definition().phase().isOver() && comparison != null) {
                 MirrorComparison.Outcome outcome = comparison.beforePromotion(status);
                 // Read the status again, because the comparison may have taken hours.
@@ -127,16 +127,20 @@ final class MirrorPromote {
         return null;
     }
 
-    private int dryRun(MirrorStatus status, MirrorComparison comparison) {
+    private int dryRun(Admin source, MirrorStatus status, MirrorComparison comparison) {
         MirrorComparison.Outcome outcome = comparison.everything(status);
+        if (!status.definition().phase().isOver()) new SourceReadiness(source, outcome.rest()).check();
         var changes = new ArrayList<>(outcome.rest().changes());
         for (MirrorProgress each : status.partitions()) {
             if (each.lag() > 0) changes.add("copy the last " + each.lag() + " offsets of " + each.name());
+            if (each.state() != MirrorProgress.State.WAITING) continue;
+            outcome.rest().notes.waiting(each.name() + ": " + each.reason());
         }
         if (given.has(SourceFence.OPTION)) {
             comparison.topics(status).forEach(each -> changes.add("refuse the source's producers of " + each));
         }
-        changes.addAll(ReleasePlan.of(admin, status));
+        // The logs have grown during the comparison.
+        changes.addAll(ReleasePlan.of(admin, MirrorCommand.status(admin, name)));
         MirrorCommand.printDryRun(terminal, changes);
         print(outcome);
         MirrorListing.printStopped(terminal, name, status.stopped());

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import moldau.base.Printable;
 import moldau.broker.config.BrokerSettings;
 import moldau.cli.options.Arguments;
@@ -15,6 +16,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.status.MirrorStatus;
@@ -61,7 +64,8 @@ final class MirrorSetup {
                 store(cluster.admin(), name, fields, true);
                 return dryRun(terminal, given, cluster.admin(), wanted, "create", wanted.registry());
             }
-            check(given, cluster.admin(), wanted);
+            store(cluster.admin(), name, fields, true);
+            check(given, cluster.admin(), wanted, source -> warn(terminal, source, cluster.admin(), wanted));
             store(cluster.admin(), name, fields, false);
             terminal.out().println("created mirror " + name + " from " + Printable.escape(wanted.sourceText()));
             terminal.out().println("  watch it: moldau mirror status " + name);
@@ -94,7 +98,7 @@ final class MirrorSetup {
                 return dryRun(terminal, given, cluster.admin(), wanted, "change",
                         given.has("--schemas-from") ? wanted.registry() : status.registry());
             }
-            if (replacesCredentials) check(given, cluster.admin(), wanted);
+            if (replacesCredentials) check(given, cluster.admin(), wanted, _ -> {});
             store(cluster.admin(), name, changes, false);
             if (was.hasCredentialsFile() && !wanted.hasCredentialsFile()) {
                 terminal.err().println("note: the credentials are stored in the cluster's metadata now, because " + FILE
@@ -141,7 +145,7 @@ final class MirrorSetup {
     private static int dryRun(
             Terminal terminal, Arguments given, Admin target, MirrorDefinition mirror, String verb, String registry) {
         try (Admin source = connect(given, target, mirror)) {
-            PlanFindings found = MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
+            PlanFindings found = plan(source, target, mirror, registry);
             var changes = new ArrayList<>(found.changes());
             changes.addFirst(verb + " mirror " + mirror.name() + " from " + mirror.sourceText());
             MirrorCommand.printDryRun(terminal, changes);
@@ -150,10 +154,30 @@ final class MirrorSetup {
         }
     }
 
+    private static PlanFindings plan(Admin source, Admin target, MirrorDefinition mirror, String registry) {
+        PlanFindings found = MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
+        new SourceReadiness(source, found).check();
+        return found;
+    }
+
+    /// Prints what a dry run would find. The mirror is created all the same, because it copies the rest meanwhile.
+    private static void warn(Terminal terminal, Admin source, Admin target, MirrorDefinition mirror) {
+        try {
+            PlanFindings found = plan(source, target, mirror, null);
+            for (String each : found.lines()) terminal.err().println(MirrorCommand.printable(each));
+            if (found.hasLeftOut()) terminal.err().println("warning: as things stand, a promotion would wait");
+        } catch (Refused | Unreachable e) {
+            terminal.err().println("not compared: the clusters: " + Printable.escape(e.getMessage()));
+        }
+    }
+
     /// Before the mirror is stored, checks the brokers' credentials directory and, if possible, the source connection.
-    private static void check(Arguments given, Admin target, MirrorDefinition mirror) {
+    private static void check(Arguments given, Admin target, MirrorDefinition mirror, Consumer<Admin> withSource) {
         if (given.has(FILE)) requireDirectory(target);
-        if (!given.has(FILE) || given.has(CONFIG)) connect(given, target, mirror).close();
+        if (given.has(FILE) && !given.has(CONFIG)) return;
+        try (Admin source = connect(given, target, mirror)) {
+            withSource.accept(source);
+        }
     }
 
     private static void requireDirectory(Admin target) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.broker.mirror.MirrorNotes;
 import moldau.client.Refused;
@@ -16,10 +17,13 @@ import moldau.wire.mirror.MirrorReport;
 /// be compared.
 final class PlanFindings {
     final MirrorNotes notes = new MirrorNotes();
+    /// The topics that the mirror copies or is about to copy.
+    final Set<String> topics = new TreeSet<>();
 
     private final MirrorDefinition mirror;
     private final List<String> changes = new ArrayList<>();
     private final List<String> newTopics = new ArrayList<>();
+    private final List<String> brokerSettings = new ArrayList<>();
     private final List<String> unknown = new ArrayList<>();
     private final List<MirrorReport.Note> ofBrokers = new ArrayList<>();
 
@@ -46,6 +50,10 @@ final class PlanFindings {
         newTopics.add(topic);
     }
 
+    boolean isNew(String topic) {
+        return newTopics.contains(topic);
+    }
+
     /// Reports the topics that are not mirrored yet as left out, for comparisons that must cover every topic.
     void expectAllTopics() {
         newTopics.forEach(this::missingTopic);
@@ -53,6 +61,11 @@ final class PlanFindings {
 
     void missingTopic(String topic) {
         notes.leftOut("topic " + topic + " matches the mirror, and is not copied");
+    }
+
+    /// Names a setting in which the brokers differ. Unlike [#notes], all of these are shown.
+    void brokerSetting(String difference) {
+        brokerSettings.add(MirrorReport.Kind.NOT_COPIED + ": broker setting " + difference);
     }
 
     void notCompared(String what, String why) {
@@ -105,6 +118,7 @@ final class PlanFindings {
         var lines = new LinkedHashSet<String>();
         for (MirrorReport.Note each : notes.of(mirror.name())) lines.add(each.kind() + ": " + each.text());
         for (MirrorReport.Note each : ofBrokers) lines.add(each.kind() + ": " + each.text());
+        lines.addAll(brokerSettings);
         lines.addAll(unknown);
         return lines;
     }

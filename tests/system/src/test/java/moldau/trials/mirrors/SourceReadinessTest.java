@@ -1,0 +1,43 @@
+package moldau.trials.mirrors;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import moldau.trials.tools.LoneNode;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+@Tag("services")
+class SourceReadinessTest {
+    @Test
+    void aTransactionThatHangsIsFoundBeforeTheDowntime(@TempDir Path home) throws Exception {
+        try (var from = new LoneNode(home.resolve("from"), Map.of("transaction.state.log.num.partitions", "1"));
+                var to = new LoneNode(home.resolve("to"), Map.of());
+                var producer = new MirrorSide(from.address()).producer("transactional.id", "stuck")) {
+            var target = new MirrorSide(to.address());
+            new MirrorSide(from.address()).moldau("topic", "create", "orders").orFail();
+            producer.initTransactions();
+            producer.beginTransaction();
+            long yesterdayMs = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
+            producer.send(new ProducerRecord<>("orders", 0, yesterdayMs, "key", "value")).get();
+
+            String created = target.moldau("mirror", "create", "old", "--from", from.address()).orFail();
+            MirrorSide.Printed dryRun = target.moldau("mirror", "promote", "old", "--dry-run");
+
+            for (String each : List.of(created, dryRun.text())) {
+                assertTrue(each.contains("problem: orders-0 has a transaction open at 0"), each);
+            }
+            assertEquals(1, dryRun.exit());
+            producer.abortTransaction();
+            MirrorSide.await(() -> "a dry run",
+                    () -> target.moldau("mirror", "promote", "old", "--dry-run").exit() == 0);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package moldau.cli.mirror;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.client.net.StoredBatches;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.batch.Batch;
+
+/// Finds what a promotion would wait for at the source even after the applications have stopped, so that nobody learns
+/// of it in the downtime.
+record SourceReadiness(Admin source, PlanFindings found) {
+    private static final byte READ_COMMITTED = 1;
+    /// The transactions of running applications end within this time, as a rule.
+    private static final long TRANSACTIONS_MS = 2_000;
+    /// The default of `transaction.max.timeout.ms`, after which a coordinator aborts a transaction that it knows.
+    private static final long HANGING_MS = 900_000;
+
+    void check() {
+        if (!found.topics.isEmpty()) found.attempt("the source's partitions", () -> transactions(readable()));
+    }
+
+    private List<TopicPartition> readable() {
+        var readable = new ArrayList<TopicPartition>();
+        for (var topic : source.describeTopics(List.copyOf(found.topics))) {
+            if (topic.errorCode() != Errors.NONE) continue;
+            int operations = topic.topicAuthorizedOperations();
+            if (operations != Integer.MIN_VALUE && (operations & 1 << AclOperation.READ.code()) == 0) {
+                // The brokers report on a topic that they copy already, and their user may be another.
+                if (found.isNew(topic.name())) {
+                    found.notes.problem("the source refuses the records of " + topic.name() + ", which take Read");
+                }
+                continue;
+            }
+            for (var each : topic.partitions()) {
+                var partition = new TopicPartition(topic.name(), each.partitionIndex());
+                if (each.leaderId() >= 0) readable.add(partition);
+                else found.notes.problem(partition + " has no leader at the source");
+            }
+        }
+        return readable;
+    }
+
+    private void transactions(List<TopicPartition> partitions) {
+        Map<TopicPartition, Long> ends = source.offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> open = stableEnds(partitions);
+        open.entrySet().removeIf(each -> each.getValue() >= ends.get(each.getKey()));
+        if (open.isEmpty() || !source.links().sleep(TRANSACTIONS_MS)) return;
+        open.entrySet().retainAll(stableEnds(open.keySet()).entrySet());
+        open.forEach(this::report);
+    }
+
+    private Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
+        var ends = new TreeMap<TopicPartition, Long>();
+        partitions.forEach(each -> ends.put(each, Admin.LATEST));
+        source.offsets(ends, READ_COMMITTED).forEach((partition, stable) -> ends.put(partition, stable.offset()));
+        return ends;
+    }
+
+    private void report(TopicPartition partition, long offset) {
+        Batch first = new StoredBatches(source, partition, Uuid.ZERO).between(offset, offset + 1).get();
+        String text = partition + " has a transaction open at " + offset;
+        if (first != null && first.isTransactional() && source.links().wallMs() - first.maxTimestamp() > HANGING_MS) {
+            found.notes.problem(text + ", with records of " + Instant.ofEpochMilli(first.maxTimestamp())
+                    + ". If it hangs, abort it at the source with kafka-transactions.sh");
+        } else {
+            found.notes.waiting(text + ", which must end before a promotion");
+        }
+    }
+}
