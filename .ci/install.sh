@@ -83,6 +83,10 @@ install_mirror_maker() {
   provide MOLDAU_PEERS "$(rm -rf target/peers && mvn -B -ntp -q -f .ci/peers.xml >&2 && echo "$PWD/target/peers")"
 }
 
+install_zookeeper() { # RELEASE_OF_APACHE_KAFKA
+  mvn -B -ntp -q -f tests/system/src/test/zookeeper "-Dkafka.version=$1" || missing "Apache Kafka $1"
+}
+
 install_serializers() {
   local each
   for each in apicurio2 apicurio3 confluent radar; do

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Assumptions;
 enum ForeignReader {
     APACHE, KAFKAJS, KAFKA_PYTHON, LIBRDKAFKA,
     /// It uses the system's librdkafka, which is some years older.
-    KCAT;
+    KCAT,
+    /// It fetches as kafka-go and ruby-kafka do, and fails on the batches that they fail on. Debian lacks ruby-kafka,
+    /// and its kafka-go is older than any version of Fetch that Apache Kafka 4 has.
+    LIKE_KAFKA_GO;
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final String PYTHON_READER = "src/test/python/read_to_the_end.py";
@@ -30,6 +33,11 @@ enum ForeignReader {
         String bytes = Integer.toString(fetchBytes);
         return switch (this) {
             case APACHE -> withApache(address, fetchBytes, topics);
+            case LIKE_KAFKA_GO -> {
+                try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", address))) {
+                    yield topics.stream().flatMap(each -> StrictReader.read(admin, each, fetchBytes).stream()).toList();
+                }
+            }
             case KAFKAJS -> {
                 variable("MOLDAU_KAFKAJS");
                 yield run(scratch, topics, program("node"), "src/test/js/read-to-the-end.mjs", address, bytes);
