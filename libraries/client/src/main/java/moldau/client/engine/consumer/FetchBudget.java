@@ -21,6 +21,8 @@ final class FetchBudget {
     private static final int SHARES_MIN = 2;
     /// A partition that is paused for a moment keeps what it has, however small the budget is.
     private static final int PAUSED_RESPONSES_MIN = 2;
+    /// In a small heap, the budget is only this part of it.
+    private static final int HEAP_DIVISOR = 4;
     private static final int POLL_BYTES_MIN = 1 << 20;
     private static final int CROWDED_PARTITION_BYTES_MIN = 64 << 10;
     private static final long CROWDED_MS = 60_000;
@@ -34,11 +36,12 @@ final class FetchBudget {
     private long crowdedUntilMs = Long.MIN_VALUE;
 
     FetchBudget(Settings settings) {
-        bytesMax = settings.get(ConsumerSettings.FETCH_MAX_BYTES);
+        int allowedBytes = settings.get(ConsumerSettings.FETCH_MAX_BYTES);
+        bytesMax = (int) Math.min(allowedBytes, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
         partitionBytesMax = settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES);
         // Whole batches do not fill a response exactly, and a broker holds it back until it has fetch.min.bytes.
         long awaitedBytes = 2L * settings.get(ConsumerSettings.FETCH_MIN_BYTES);
-        responseBytesMin = (int) Math.min(bytesMax, Math.max(partitionBytesMax, awaitedBytes));
+        responseBytesMin = (int) Math.min(allowedBytes, Math.max(partitionBytesMax, awaitedBytes));
         pollBytesMax = Math.max(bytesMax, POLL_BYTES_MIN);
     }
 
@@ -60,9 +63,12 @@ final class FetchBudget {
     /// Returns how much to ask one broker for. A program that takes whole responses in one poll gets larger ones,
     /// because it may have a cost for each poll, such as a commit in a database.
     int responseBytes(int brokers) {
-        long usual = bytesMax / 2 / Math.max(brokers, SHARES_MIN) / RESPONSES_IN_SHARE;
         long forPoll = Math.min(2 * polledBytes, bytesMax / 2) / brokers;
-        return (int) Math.max(responseBytesMin, Math.max(usual, forPoll));
+        return (int) Math.max(usualResponseBytes(brokers), forPoll);
+    }
+
+    private long usualResponseBytes(int brokers) {
+        return Math.max(responseBytesMin, bytesMax / 2 / Math.max(brokers, SHARES_MIN) / RESPONSES_IN_SHARE);
     }
 
     /// Returns how much to ask for of one partition.
@@ -80,7 +86,9 @@ final class FetchBudget {
         long heldBytes = 0;
         for (AnswerArray each : readable) if (each.broker == broker) heldBytes += each.bytes();
         long responseBytes = responseBytes(brokers);
-        long shareBytes = Math.min(RESPONSES_IN_SHARE * responseBytes, bytesMax / brokers);
+        // Of responses that have grown, the share holds only two and their slack.
+        long shareBytes = Math.min(bytesMax / brokers,
+                Math.max(RESPONSES_IN_SHARE * usualResponseBytes(brokers), responseBytes * 5 / 2));
         if (heldBytes > 0 && heldBytes + responseBytes > shareBytes) return false;
         trimPaused(readings, readable, nowMs);
         return true;

@@ -23,8 +23,11 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.StateRestoreListener;
+import org.apache.kafka.streams.state.RocksDBConfigSetter;
+import org.rocksdb.CompactionOptionsUniversal;
+import org.rocksdb.Options;
 
-/// Works off a [DrawnBacklog] with default settings, on Apache's jars or on ours. It prints the number of records, the
+/// Works off a [DrawnBacklog] on Apache's jars or on ours. It prints the number of records, the
 /// most live heap in MB, and the most disk in KB.
 final class CostProgram implements StateRestoreListener {
 
@@ -39,6 +42,19 @@ final class CostProgram implements StateRestoreListener {
     private final AtomicLong handled = new AtomicLong();
     private long heapBytes;
     private long diskKb;
+
+    /// By default, RocksDB keeps up to four versions of the state in both libraries, and how many at the end is luck.
+    public static final class EagerCompaction implements RocksDBConfigSetter {
+
+        @Override
+        public void setConfig(String store, Options options, Map<String, Object> settings) {
+            options.setLevel0FileNumCompactionTrigger(2);
+            options.setCompactionOptionsUniversal(new CompactionOptionsUniversal().setMaxSizeAmplificationPercent(10));
+        }
+
+        @Override
+        public void close(String store, Options options) {}
+    }
 
     private CostProgram(String brokers, DrawnBacklog backlog, Path state) {
         this.brokers = brokers;
@@ -97,7 +113,7 @@ final class CostProgram implements StateRestoreListener {
         settings.putAll(Map.of("bootstrap.servers", brokers, "application.id", id, "state.dir", state.toString(),
                 "default.key.serde", Serdes.ByteArraySerde.class, "default.value.serde", Serdes.ByteArraySerde.class,
                 "processing.guarantee", backlog.isExactlyOnce() ? "exactly_once_v2" : "at_least_once",
-                "topology.optimization", "all"));
+                "topology.optimization", "all", "rocksdb.config.setter", EagerCompaction.class));
         var builder = new StreamsBuilder();
         if (backlog.work() == DrawnBacklog.Work.RESTORE) {
             commitAllInput(id);
