@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import moldau.cli.terminal.Exit;
+import moldau.registry.json.PlainJson;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,6 +64,13 @@ abstract class CommandsOnNode {
 
     static String sql(String query) {
         return ok("", "sql", query, "-o", "csv");
+    }
+
+    /// The values of the result's rows, without their names.
+    static String cells(String query) {
+        return ok("", "sql", query, "-o", "json").lines()
+                .map(each -> PlainJson.write(((Map<?, ?>) PlainJson.read(each)).values()))
+                .collect(Collectors.joining()).replace('"', '\'');
     }
 
     static void register(String subject, String file, String schema) throws IOException {

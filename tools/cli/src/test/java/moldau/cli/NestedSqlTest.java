@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import moldau.registry.json.PlainJson;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,13 +24,6 @@ class NestedSqlTest extends CommandsOnNode {
                 {"after":%s,"items":[{"p":20.2},{"p":1}]}
                 {"after":{"c":20.4,"more":{}},"items":[]}
                 """.formatted(FIRST));
-    }
-
-    /// The values of the result's rows, without their names.
-    private static String cells(String query) {
-        return ok("", "sql", query, "-o", "json").lines()
-                .map(each -> PlainJson.write(((Map<?, ?>) PlainJson.read(each)).values()))
-                .collect(Collectors.joining()).replace('"', '\'');
     }
 
     private static String types(String topic) {
@@ -92,6 +84,61 @@ class NestedSqlTest extends CommandsOnNode {
         assertTrue(say("", "sql", "select max(a.s.x) from late").err().contains("\"a\".\"s\" is JSON"));
         Said wrong = say("", "sql", "select sum(a) from late");
         assertTrue(wrong.err().contains("sum(") && !wrong.err().contains("\\t"), wrong.err());
+    }
+
+    private static Said asIn(String release, String query) {
+        return Said.of("", List.of("sql", query, "-o", "json", "-b", server.bootstrapServers()),
+                Map.of("MOLDAU_COMPAT", release));
+    }
+
+    @Test
+    void aScriptCanNameTheReleaseThatItWasWrittenFor() {
+        String price = "select items[1].p::double p from changes limit 1";
+        String guessed = "select items[1]->>'p' p from changes limit 1";
+
+        assertEquals("{\"p\":1.0}\n", asIn("0.5.0", price).out());
+        assertEquals("{\"p\":20.2}\n", asIn("0.6.0", price).out());
+        assertEquals("{\"p\":\"1\"}\n", asIn("0.6.0", guessed).out());
+        assertEquals("{\"p\":\"20.2\"}\n", asIn("1.0.0", guessed).out());
+        assertEquals("{\"t\":\"2026-03-02T06:00:00+09:00\"}\n",
+                asIn("0.5", "select after.t from changes limit 1").out());
+        assertTrue(asIn("old", price).err().contains("must name a release"));
+    }
+
+    @Test
+    void whatOnlyJsonAllowsStillRunsAndSaysSo() {
+        assertEquals("[1]", cells("select count(*) from changes where after.name like 'A%' or after.code > 400"
+                + " or after.error.text = 'x' or after.causes[1].n is not null"));
+        assertEquals("[null,null]", cells("select after.no, after.code from changes order by after.code limit 1"));
+        assertTrue(say("", "sql", "select after.no from changes").err().contains("\"after\".\"no\" is NULL"));
+        Said json = say("", "sql", "select count(*) n from changes where contains(after, 'Ann')", "-o", "csv");
+        assertEquals("n\n1\n", json.out());
+        assertTrue(json.err().contains("nested fields are JSON"), json.err());
+    }
+
+    @Test
+    void manyEventTypesInOneFieldKeepTheTypesThatAQueryUses() {
+        String part = IntStream.range(0, 40).mapToObj(i -> "\"f" + i + "\":1").collect(Collectors.joining(","));
+        fill("hooks", IntStream.range(0, 60).mapToObj(i -> """
+                {"p":{"by":{"login":"ann","left":null},"commits":["a"],"part%d":{%s}}}
+                """.formatted(i, part)).collect(Collectors.joining()));
+
+        assertEquals("[60,60,60,1]", cells("select count(*) filter (p.by.login like 'an%'),"
+                + " count(*) filter (p.by.left is null), count(p.commits[1]), sum(p.part7.f3) from hooks"));
+        assertTrue(say("", "sql", "from hooks", "--file", directory.resolve("hooks.parquet").toString()).err()
+                .contains("\"p\" is JSON"));
+    }
+
+    @Test
+    void jsonOutputHasAllDigitsAndAllFields() {
+        String usual = "{\"n\":1}\n".repeat(1_100);
+        fill("rare", usual + "{\"n\":2,\"rare\":7}\n" + usual);
+        fill("digits", "{\"o\":{\"id\":1,\"d\":12345678901.23456789}}\n");
+
+        assertEquals("['7']", cells("select max(to_json(r)->>'rare') from rare r"));
+        for (String each : List.of("select o from digits", "select o from digits where o.id = 1")) {
+            assertEquals("[{'id':1,'d':12345678901.23456789}]", cells(each));
+        }
     }
 
     @Test

@@ -28,6 +28,8 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
         clients.addAppender(console(context, "clients", "System.err"));
         // The HTTP server tells of each of its parts that starts.
         context.getLogger("org.eclipse.jetty").setLevel(Level.WARN);
+        // Avro says that it ignores decimals with unusual scales, which the registry's decoder does read.
+        context.getLogger("org.apache.avro.LogicalTypes").setLevel(Level.ERROR);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 

@@ -105,8 +105,8 @@ final class ChartTally {
             return;
         }
         if (step < firstKnownStep) return;
-        List<Object> values = measure == Measure.COUNT ? List.of(BigDecimal.ONE) : field.allIn(record);
-        List<Object> labels = by == null ? Collections.singletonList(null) : by.allIn(record);
+        List<Object> values = measure == Measure.COUNT ? List.of(BigDecimal.ONE) : field.allWithDecimalsIn(record);
+        List<Object> labels = by == null ? Collections.singletonList(null) : by.allWithDecimalsIn(record);
         // `items.*.price` by `items.*.sku` gives each price to its own item.
         boolean arePaired = measure != Measure.COUNT && by != null && field.sharesElementsWith(by)
                 && values.size() == labels.size();

@@ -2,26 +2,24 @@ package moldau.registry.connect;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import moldau.base.Printable;
 import moldau.client.Received;
 import moldau.registry.format.DataType;
+import moldau.registry.format.Declaration;
+import moldau.registry.format.NamedBranch;
+import moldau.registry.format.NamedRecord;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
+import moldau.registry.format.TypeNames;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
-import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rule.RegistryError;
-import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SubjectVersion;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
-import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.config.ConfigDef.Importance;
-import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaAndValue;
@@ -29,44 +27,41 @@ import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.errors.RetriableException;
 import org.apache.kafka.connect.storage.Converter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What a [RegistryConverter] does. A sink gets Avro, Protobuf and JSON Schema with the types of each record's schema.
 /// A source's records are written as Avro, unless their subject has a schema of another format.
 public final class RegistryConversion implements Converter {
-    private static final String URL = "schema.registry.url";
-    private static final String USE_LATEST = "use.latest.version";
-    private static final String CUT_TIMES = "cut.times.to.milliseconds";
-    private static final ConfigDef SETTINGS = new ConfigDef()
-            .define(URL, Type.PASSWORD, "", Importance.HIGH, "The registry; by default, the cluster's own.")
-            .define(USE_LATEST, Type.BOOLEAN, false, Importance.MEDIUM, "Whether a source registers no schemas.")
-            .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.");
+    private static final Logger LOG = LoggerFactory.getLogger(RegistryConversion.class);
     /// The caches of converted schemas are cleared when they reach this size.
     private static final int SCHEMAS_MAX = 1_000;
 
-    /// @param message the Protobuf message's name; null for other formats
-    private record Read(ParsedSchema schema, String message) {}
+    /// @param record the name of the Protobuf message or the Avro record; otherwise null
+    private record Read(String topic, ParsedSchema schema, String record) {}
 
     /// @param schema null for data without one
-    private record Written(String subject, Schema schema) {}
-
-    private record Target(int id, ParsedSchema schema, DataType type, SchemaType format) {}
+    private record Written(String topic, Schema schema) {}
 
     private final Map<Read, SinkType> sinkTypes = new HashMap<>();
-    private final Map<Written, Target> targets = new HashMap<>();
-    private AbstractConfig settings;
+    private final Map<Written, SourceVersions.Target> targets = new HashMap<>();
+    private ConverterSettings settings;
     private SchemaMark part;
     private RegistryClient registry;
     private RecordDecoder decoder;
-    private Object decodedValue;
+    private SourceVersions versions;
 
     @Override
     public synchronized void configure(Map<String, ?> given, boolean isKey) {
-        settings = new AbstractConfig(SETTINGS, given, false);
-        part = isKey ? SchemaMark.KEY : SchemaMark.VALUE;
-        String url = settings.getPassword(URL).value();
-        registry = new RegistryClient(url.isEmpty() ? WorkersRegistry.shared() : new RemoteRegistry(url));
-        decoder = new RecordDecoder(registry).readAs(ReadAs.SCHEMA, ReadAs.SCHEMA)
-                .watchedBy(value -> decodedValue = value);
+        settings = new ConverterSettings(given, isKey);
+        for (String each : settings.ignored()) {
+            LOG.warn("The registry's converter does not support the setting {}.converter.{} with this value, and"
+                    + " ignores it", isKey ? "key" : "value", Printable.of(each));
+        }
+        part = settings.part;
+        registry = new RegistryClient(settings.registry());
+        decoder = new RecordDecoder(registry).readAs(ReadAs.SCHEMA, ReadAs.SCHEMA);
+        versions = new SourceVersions(registry, settings);
     }
 
     @Override
@@ -86,54 +81,53 @@ public final class RegistryConversion implements Converter {
             throw new DataException("a record for " + part.subject(topic) + " cannot be decoded: " + bad.why());
         }
         if (sinkTypes.size() == SCHEMAS_MAX) sinkTypes.clear();
-        SinkType type = sinkTypes.computeIfAbsent(new Read(decoder.lastSchema(), decoder.lastMessage()),
-                read -> SinkTypes.of(read.schema.type(read.message), settings.getBoolean(CUT_TIMES)));
-        return decodedValue == null ? SchemaAndValue.NULL
-                : new SchemaAndValue(type.schema(), type.value(decodedValue, part.subject(topic)));
+        var text = (Decoded.Text) decoded;
+        if (text.tree() == null) return SchemaAndValue.NULL;
+        Object value = text.tree() instanceof NamedBranch branch ? branch.value() : text.tree();
+        var read = new Read(topic, decoder.lastSchema(),
+                value instanceof NamedRecord named ? named.name() : decoder.lastMessage());
+        try {
+            SinkType type = sinkTypes.computeIfAbsent(read, _ -> sinkType(read, text.id(), text.format()));
+            return new SchemaAndValue(type.schema(), type.value(text.tree(), part.subject(topic)));
+        } catch (RegistryError e) {
+            throw failure(e);
+        }
+    }
+
+    /// @param id 0 if the record names a GUID
+    private SinkType sinkType(Read read, int id, String format) {
+        Declaration whole = read.schema.declaration(read.record);
+        if (!format.equals(SchemaType.AVRO.name())) whole = whole.required();
+        // A union lists the event types of a topic, and a sink gets each event as a struct of its own type.
+        if (whole.type() instanceof DataType.OneOf union) {
+            whole = TypeNames.recordsOf(union).stream().filter(each -> each.name().equals(read.record))
+                    .map(Declaration::ofRecord).findFirst().orElse(whole);
+        }
+        // Sinks that write files tell versions apart by their numbers.
+        SubjectVersion version = null;
+        if (id != 0 && whole.type() instanceof DataType.Fields record && !SinkTypes.isFromConnect(record)) {
+            String subject = settings.subject(read.topic, () -> String.valueOf(read.record));
+            version = versions.lookUp(subject, registry.byId(id, subject));
+        }
+        return SinkTypes.of(whole, version == null ? null : version.version(), part.subject(read.topic), settings);
     }
 
     @Override
     public synchronized byte[] fromConnectData(String topic, Schema schema, Object value) {
         if (value == null) return null;
-        var written = new Written(part.subject(topic), schema == null ? null : schema.schema());
+        var written = new Written(topic, schema == null ? null : schema.schema());
         if (targets.size() == SCHEMAS_MAX) targets.clear();
         try {
-            Target target = targets.computeIfAbsent(written, this::target);
-            Object plain = new SourceValues(target.format).plain(schema, value, target.type);
-            return SchemaMark.before(target.id, target.schema.encode(plain, null));
+            SourceVersions.Target target = targets.computeIfAbsent(written, _ -> versions.of(topic, written.schema));
+            Object plain = new SourceValues(target.format(), settings).plain(schema, value, target.declaration());
+            return SchemaMark.before(target.id(), target.schema().encode(plain, null));
         } catch (RegistryError e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {
             // Evict the cached schema, because a version that fits may be registered before the next record.
-            targets.remove(written);
-            throw new DataException("a record does not fit " + written.subject + ": " + e.getMessage(), e);
-        }
-    }
-
-    private Target target(Written written) {
-        SubjectVersion version = latest(written.subject);
-        String avro = SchemaType.AVRO.name();
-        boolean isAvro = version == null || version.definition().type().equals(avro);
-        if (isAvro && written.schema != null && !settings.getBoolean(USE_LATEST)) {
-            var definition = new SchemaDefinition(avro, SourceSchema.asAvro(written.schema), List.of(), null, null);
-            version = registry.register(written.subject, definition, false, Map.of());
-        }
-        if (version == null) {
-            throw new DataException("the subject " + written.subject + " has no schema, and "
-                    + (written.schema == null ? "the connector gives none" : USE_LATEST + " registers none")
-                    + "; register one with moldau schema add");
-        }
-        ParsedSchema parsed = registry.parse(version.definition(), version.context());
-        return new Target(version.id(), parsed, parsed.type(null), SchemaType.valueOf(version.definition().type()));
-    }
-
-    /// @return null if the subject has no schema
-    private SubjectVersion latest(String subject) {
-        try {
-            return registry.version(subject, RegistryClient.LATEST);
-        } catch (RegistryError e) {
-            if (e.status() == RegistryError.NO_PATH) return null;
-            throw e;
+            SourceVersions.Target tried = targets.remove(written);
+            String subject = tried == null ? part.subject(topic) : tried.subject();
+            throw new DataException("a record does not fit " + subject + ": " + e.getMessage(), e);
         }
     }
 

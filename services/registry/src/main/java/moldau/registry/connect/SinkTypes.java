@@ -1,20 +1,30 @@
 package moldau.registry.connect;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import moldau.base.Printable;
+import moldau.registry.format.ConnectMetadata;
 import moldau.registry.format.DataType;
+import moldau.registry.format.Declaration;
 import moldau.registry.format.NamedBranch;
 import moldau.registry.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
@@ -24,6 +34,7 @@ import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,67 +44,127 @@ final class SinkTypes {
     private static final Logger LOG = LoggerFactory.getLogger(SinkTypes.class);
     /// The limit on expanded record types. Types that each use the next one twice would otherwise expand exponentially.
     private static final int RECORDS_MAX = 10_000;
+    private static final int NAMES_LOGGED = 20;
 
-    private final boolean cutsTimes;
+    private final ConverterSettings settings;
+    private final Integer version;
     private final Set<DataType> enclosing = new HashSet<>();
+    private final ArrayDeque<String> path = new ArrayDeque<>();
+    private final List<String> asJson = new ArrayList<>();
     private int records;
     private boolean hasWarned;
 
-    private SinkTypes(boolean cutsTimes) {
-        this.cutsTimes = cutsTimes;
+    private SinkTypes(ConverterSettings settings, Integer version) {
+        this.settings = settings;
+        this.version = version;
     }
 
-    /// @param cutsTimes whether finer times become Connect's, which have milliseconds
-    static SinkType of(DataType type, boolean cutsTimes) {
-        return new SinkTypes(cutsTimes).convert(type, new DataType.Details(true, Map.of()));
+    /// @param version for the outermost struct; null for none
+    static SinkType of(Declaration whole, Integer version, String subject, ConverterSettings settings) {
+        var types = new SinkTypes(settings, version);
+        SinkType type = types.convert(whole);
+        if (!types.asJson.isEmpty()) {
+            LOG.warn("The sink gets these parts of {} as JSON in a string, because Connect has no type for unions,"
+                    + " untyped values and recursive records: {}", subject, String.join(", ", types.asJson));
+        }
+        return type;
     }
 
-    private SinkType convert(DataType type, DataType.Details details) {
-        return switch (type) {
-            case DataType.Simple simple -> simple(simple, details);
-            case DataType.Decimal(int precision, int scale) ->
-                    typed(Decimal.builder(scale).parameter(SourceSchema.PRECISION, Integer.toString(precision)),
-                            details, value -> number(value).setScale(scale));
-            case DataType.Time time -> time(time, details);
-            case DataType.ListOf list -> {
-                SinkType element = convert(list.element(), DataType.Details.NONE);
-                yield typed(SchemaBuilder.array(element.schema()), details,
-                        value -> ((List<?>) value).stream().map(each -> element.value(each, "a list")).toList());
-            }
-            case DataType.MapOf map -> map(convert(map.element(), DataType.Details.NONE), details);
-            case DataType.OneOf _ -> json(details);
-            case DataType.Fields record ->
-                    enclosing.contains(record) || ++records > RECORDS_MAX ? json(details) : struct(record, details);
+    /// Whether a source connector has given the record its schema.
+    static boolean isFromConnect(DataType.Fields record) {
+        return record.connect().name() != null || String.valueOf(record.name()).startsWith(SourceSchema.UNNAMED);
+    }
+
+    private SinkType convert(Declaration place) {
+        return switch (place.type()) {
+            case DataType.Simple simple -> simple(simple, place);
+            case DataType.Decimal decimal -> decimal(decimal, place);
+            case DataType.Time time -> time(time, place);
+            case DataType.Logical logical -> logical(logical, place);
+            case DataType.ListOf list -> list(list, place);
+            case DataType.MapOf map -> map(convert(map.item()), place);
+            case DataType.OneOf _, DataType.Evolved _ -> json(place);
+            case DataType.Fields record -> mayExpand(record) ? struct(record, place) : json(place);
         };
     }
 
-    private static SinkType simple(DataType.Simple type, DataType.Details details) {
+    private boolean mayExpand(DataType.Fields record) {
+        return !enclosing.contains(record) && ++records <= RECORDS_MAX;
+    }
+
+    private SinkType simple(DataType.Simple type, Declaration place) {
         return switch (type) {
-            case ANY -> json(details);
-            case BOOLEAN -> typed(SchemaBuilder.bool(), details, Boolean.class::cast);
-            case INT32 -> switch (String.valueOf(details.properties().get(SourceSchema.TYPE))) {
-                case "int8" -> typed(SchemaBuilder.int8(), details, value -> number(value).byteValueExact());
-                case "int16" -> typed(SchemaBuilder.int16(), details, value -> number(value).shortValueExact());
-                default -> typed(SchemaBuilder.int32(), details, value -> number(value).intValueExact());
+            case ANY -> json(place);
+            case BOOLEAN -> typed(SchemaBuilder.bool(), place, Boolean.class::cast);
+            case INT32 -> switch (String.valueOf(place.connect().type())) {
+                case "int8" -> typed(SchemaBuilder.int8(), place, value -> number(value).byteValueExact());
+                case "int16" -> typed(SchemaBuilder.int16(), place, value -> number(value).shortValueExact());
+                default -> typed(SchemaBuilder.int32(), place, value -> number(value).intValueExact());
             };
-            case INT64 -> typed(SchemaBuilder.int64(), details, value -> number(value).longValueExact());
-            case FLOAT -> typed(SchemaBuilder.float32(), details, value -> Float.valueOf(value.toString()));
-            case DOUBLE -> typed(SchemaBuilder.float64(), details, value -> Double.valueOf(value.toString()));
-            case TEXT -> text(details);
-            case BYTES -> typed(SchemaBuilder.bytes(), details, value -> Base64.getDecoder().decode((String) value));
-            case DATE -> typed(Date.builder(), details, value -> inUtc(LocalDate.parse((String) value).atStartOfDay()));
+            case INT64 -> typed(SchemaBuilder.int64(), place, value -> number(value).longValueExact());
+            case FLOAT -> typed(SchemaBuilder.float32(), place, value -> Float.valueOf(value.toString()));
+            case DOUBLE -> typed(SchemaBuilder.float64(), place, value -> Double.valueOf(value.toString()));
+            case TEXT -> text(place);
+            case BYTES -> typed(SchemaBuilder.bytes(), place, value -> Base64.getDecoder().decode((String) value));
+            case DATE -> typed(Date.builder(), place, value -> inUtc(LocalDate.parse((String) value).atStartOfDay()));
         };
     }
 
-    private SinkType time(DataType.Time type, DataType.Details details) {
-        if (type.digits() > 3 && !cutsTimes) return text(details);
+    private static SinkType decimal(DataType.Decimal type, Declaration place) {
+        SchemaBuilder builder = Decimal.builder(type.scale());
+        if (type.precision() != SourceSchema.DEFAULT_PRECISION || place.connect().name() == null) {
+            builder.parameter(ConnectMetadata.PRECISION, Integer.toString(type.precision()));
+        }
+        // Avro's decimals of hundreds of digits are decoded as Base64.
+        return typed(builder, place, value -> value instanceof String text && type != DataType.Decimal.UNSIGNED_64
+                ? new BigDecimal(new BigInteger(Base64.getDecoder().decode(text)), type.scale())
+                : number(value).setScale(type.scale()));
+    }
+
+    private SinkType time(DataType.Time type, Declaration place) {
+        if (type.digits() > 3 && !settings.cutsTimes()) return text(place);
         return switch (type.kind()) {
-            case INSTANT -> typed(Timestamp.builder(), details,
+            case INSTANT -> typed(Timestamp.builder(), place,
                     value -> java.util.Date.from(OffsetDateTime.parse((String) value).toInstant()));
-            case TIME_OF_DAY -> typed(Time.builder(), details,
-                    value -> inUtc(LocalTime.parse((String) value).atDate(LocalDate.EPOCH)));
-            case LOCAL_DATE_TIME -> text(details);
+            // 24:00 is decoded as a number.
+            case TIME_OF_DAY -> typed(Time.builder(), place, value -> value instanceof Long count
+                    ? new java.util.Date(type.digits() == 3 ? count : count / 1_000)
+                    : inUtc(LocalTime.parse((String) value).atDate(LocalDate.EPOCH)));
+            case LOCAL_DATE_TIME -> text(place);
         };
+    }
+
+    private SinkType logical(DataType.Logical type, Declaration place) {
+        UnaryOperator<Object> meaning = value -> Optional.ofNullable(type.meaningOf(value))
+                .orElseThrow(() -> new IllegalArgumentException(Printable.of(PlainJson.write(value)).toString()));
+        String name = place.connect().name();
+        // Sinks know Debezium's types by their names, and expect them as they are spelled.
+        boolean isOfDebezium = name != null ? name.startsWith("io.debezium.")
+                : type.spelled() instanceof DataType.Fields it && String.valueOf(it.name()).startsWith("io.debezium.");
+        if (isOfDebezium) return convert(place.withType(type.spelled()));
+        return switch (type.type().kind()) {
+            case DECIMAL -> type.scale() == null
+                    ? typed(SchemaBuilder.string(), place, it -> ((BigDecimal) meaning.apply(it)).toPlainString())
+                    : typed(Decimal.builder(type.scale()), place,
+                            it -> ((BigDecimal) meaning.apply(it)).setScale(type.scale()));
+            case DATE -> typed(Date.builder(), place,
+                    it -> isEmptyDate(it) ? null : java.util.Date.from((Instant) meaning.apply(it)));
+            case TIMESTAMP -> typed(Timestamp.builder(), place, it -> java.util.Date.from((Instant) meaning.apply(it)));
+            case TIME_OF_DAY -> type.type().isCount() || settings.cutsTimes()
+                    ? typed(Time.builder(), place, it -> new java.util.Date(((Duration) meaning.apply(it)).toMillis()))
+                    : typed(SchemaBuilder.string(), place, it -> clock((Duration) meaning.apply(it)));
+            case DURATION -> text(place);
+        };
+    }
+
+    /// Whether this is a `google.type.Date` of which no part is set.
+    private static boolean isEmptyDate(Object value) {
+        return value instanceof Map<?, ?> parts && parts.values().stream().allMatch(BigDecimal.ZERO::equals);
+    }
+
+    private static String clock(Duration sinceMidnight) {
+        return sinceMidnight.equals(Duration.ofDays(1)) ? "24:00:00"
+                : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(sinceMidnight.toNanos()));
     }
 
     private static java.util.Date inUtc(LocalDateTime time) {
@@ -104,37 +175,80 @@ final class SinkTypes {
         return PlainJson.number(value.toString());
     }
 
-    private static SinkType text(DataType.Details details) {
-        return typed(SchemaBuilder.string(), details, it -> it instanceof String ? it : PlainJson.write(it));
+    private static SinkType text(Declaration place) {
+        return typed(SchemaBuilder.string(), place, it -> it instanceof String ? it : PlainJson.write(it));
     }
 
-    private static SinkType json(DataType.Details details) {
-        return new SinkType(built(SchemaBuilder.string(), details), PlainJson::write);
+    private SinkType json(Declaration place) {
+        String name = path.isEmpty() ? "the whole value" : Printable.of(String.join(".", path)).toString();
+        if (asJson.size() < NAMES_LOGGED) asJson.add(name);
+        return withDefault(SchemaBuilder.string(), place, PlainJson::write);
     }
 
-    private static SinkType map(SinkType element, DataType.Details details) {
-        return typed(SchemaBuilder.map(Schema.STRING_SCHEMA, element.schema()), details, value -> {
+    private SinkType list(DataType.ListOf list, Declaration place) {
+        if (list.element() instanceof DataType.Fields entry && isMap(place, entry) && mayExpand(entry)) {
+            Map<String, SinkType> parts = fields(entry);
+            SinkType key = parts.get("key");
+            SinkType element = parts.get("value");
+            return typed(SchemaBuilder.map(key.schema(), element.schema()), place, value -> {
+                var entries = new LinkedHashMap<>();
+                for (Object each : (List<?>) value) {
+                    var both = (Map<?, ?>) each;
+                    entries.put(key.value(both.get("key"), "a key"), element.value(both.get("value"), "a map"));
+                }
+                return entries;
+            });
+        }
+        SinkType element = convert(list.item());
+        return typed(SchemaBuilder.array(element.schema()), place,
+                value -> ((List<?>) value).stream().map(each -> element.value(each, "a list")).toList());
+    }
+
+    /// Whether a converter has written a map as a list, because its keys are not always texts.
+    private static boolean isMap(Declaration list, DataType.Fields entry) {
+        return entry.types().keySet().equals(Set.of("key", "value")) && ("map".equals(list.connect().type())
+                || SourceSchema.UNNAMED_ENTRY.equals(entry.name())
+                || SourceSchema.ENTRY.equals(entry.connect().type()));
+    }
+
+    private static SinkType map(SinkType element, Declaration place) {
+        Schema key = place.connect().mapKey() == null ? Schema.STRING_SCHEMA : text(place.connect().mapKey()).schema();
+        return typed(SchemaBuilder.map(key, element.schema()), place, value -> {
             var entries = new LinkedHashMap<Object, Object>((Map<?, ?>) value);
             entries.replaceAll((_, each) -> element.value(each, "a map"));
             return entries;
         });
     }
 
-    private SinkType struct(DataType.Fields record, DataType.Details details) {
-        enclosing.add(record);
+    private Map<String, SinkType> fields(DataType.Fields record) {
+        var names = new ArrayList<>(record.types().keySet());
+        names.sort(Comparator.comparing(each -> record.declaration(each).connect().index(),
+                Comparator.nullsLast(Comparator.naturalOrder())));
         var fields = new LinkedHashMap<String, SinkType>();
-        record.types().forEach((name, type) -> fields.put(name, convert(type, record.details(name))));
+        enclosing.add(record);
+        for (String each : names) {
+            path.addLast(each);
+            fields.put(each, convert(record.declaration(each)));
+            path.removeLast();
+        }
         enclosing.remove(record);
-        SchemaBuilder builder = SchemaBuilder.struct().name(record.name());
+        return fields;
+    }
+
+    /// A struct gets no default. That would need the schema that it is a part of, and Connect's own converters and
+    /// checks reject it.
+    private SinkType struct(DataType.Fields record, Declaration place) {
+        Map<String, SinkType> fields = fields(record);
+        SchemaBuilder builder = SchemaBuilder.struct().name(isFromConnect(record) ? null : record.name());
+        if (path.isEmpty() && place.connect().version() == null) builder.version(version);
         fields.forEach((name, type) -> builder.field(name, type.schema()));
-        Schema schema = built(builder, details);
+        Schema schema = described(builder, place).build();
         return new SinkType(schema, value -> {
             var struct = new Struct(schema);
-            ((Map<?, ?>) unnamed(value)).forEach((key, each) -> {
-                String name = (String) key;
-                if (fields.containsKey(name)) struct.put(name, fields.get(name).value(each, name));
-                else warnOfUndeclared(name);
-            });
+            var given = (Map<?, ?>) unnamed(value);
+            fields.forEach((name, type) -> struct.put(name,
+                    given.containsKey(name) ? type.value(given.get(name), name) : type.schema().defaultValue()));
+            for (Object name : given.keySet()) if (!fields.containsKey(name)) warnOfUndeclared((String) name);
             return struct;
         });
     }
@@ -145,23 +259,33 @@ final class SinkTypes {
         LOG.warn("The sink gets only the fields that a record's schema declares, and not {}", Printable.of(name));
     }
 
-    private static SinkType typed(SchemaBuilder builder, DataType.Details details, UnaryOperator<Object> conversion) {
-        return new SinkType(built(builder, details), value -> conversion.apply(unnamed(value)));
+    private static SinkType typed(SchemaBuilder builder, Declaration place, UnaryOperator<Object> conversion) {
+        return withDefault(builder, place, value -> conversion.apply(unnamed(value)));
+    }
+
+    private static SinkType withDefault(SchemaBuilder builder, Declaration place, UnaryOperator<Object> conversion) {
+        var type = new SinkType(described(builder, place).build(), conversion);
+        Object given = place.connect().hasDefault() ? place.defaultValue().get() : null;
+        if (given == null) return type;
+        try {
+            return new SinkType(builder.defaultValue(type.value(given, "a default")).build(), conversion);
+        } catch (DataException e) {
+            LOG.warn("The sink is not told of the default {}, which does not fit its type",
+                    Printable.of(PlainJson.write(given)));
+            return type;
+        }
     }
 
     private static Object unnamed(Object value) {
         return value instanceof NamedBranch branch ? branch.value() : value;
     }
 
-    /// Builds the schema with the Connect name and parameters that a source has stored in Avro properties. Sinks
-    /// recognize logical types by them, such as Debezium's times.
-    private static Schema built(SchemaBuilder builder, DataType.Details details) {
-        if (builder.name() == null && details.properties().get(SourceSchema.NAME) instanceof String name) {
-            builder.name(name);
-        }
-        if (details.properties().get(SourceSchema.PARAMETERS) instanceof Map<?, ?> parameters) {
-            parameters.forEach((name, value) -> builder.parameter(name.toString(), value.toString()));
-        }
-        return (details.isRequired() ? builder : builder.optional()).build();
+    /// Adds what a source has noted in the schema. Sinks recognize logical types by it, such as Debezium's times.
+    private static SchemaBuilder described(SchemaBuilder builder, Declaration place) {
+        ConnectMetadata noted = place.connect();
+        if (builder.name() == null) builder.name(noted.name());
+        if (builder.version() == null) builder.version(noted.version());
+        builder.doc(noted.doc()).parameters(noted.parameters());
+        return place.isRequired() ? builder : builder.optional();
     }
 }

@@ -1,20 +1,23 @@
 package moldau.registry.connect;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import moldau.registry.format.DataType;
+import moldau.registry.format.Declaration;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
@@ -24,25 +27,25 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 
 /// Turns a source's values into the JSON values that a schema of this format encodes.
-record SourceValues(SchemaType format) {
+record SourceValues(SchemaType format, ConverterSettings settings) {
     /// @param schema null for data without one
-    /// @param target what the registered schema declares here
-    Object plain(Schema schema, Object value, DataType target) {
+    /// @param place what the registered schema declares here
+    Object plain(Schema schema, Object value, Declaration place) {
+        DataType target = place.type();
         return switch (value) {
             case null -> null;
             case String _, Boolean _ -> value;
-            // Protobuf has no decimals, so its schemas keep them in strings.
-            case BigDecimal number -> target == DataType.Simple.TEXT ? number.toPlainString() : number;
+            case BigDecimal number -> decimal(number, target);
             case Number number ->
                     Double.isFinite(number.doubleValue()) ? PlainJson.number(number.toString()) : number.toString();
             case byte[] bytes -> Base64.getEncoder().encodeToString(bytes);
             case ByteBuffer bytes ->
                     StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(bytes.duplicate())).toString();
-            case java.util.Date time -> time(schema == null ? null : schema.name(), time.getTime());
-            case Collection<?> list ->
-                    list.stream().map(each -> plain(elementOf(schema), each, target.element())).toList();
-            case Map<?, ?> map -> map(schema, map, target);
-            case Struct struct -> struct(struct, target);
+            case java.util.Date time -> time(schema == null ? null : schema.name(), time.getTime(), target);
+            case Collection<?> list -> list.stream().map(it -> plain(elementOf(schema), it, itemOf(target))).toList();
+            case Map<?, ?> map when target instanceof DataType.ListOf -> entries(schema, map, target.element());
+            case Map<?, ?> map -> inBranch(map(schema, map, target), place);
+            case Struct struct -> inBranch(struct(struct, target.spelled()), place);
             default -> throw new IllegalArgumentException(value.getClass().getName() + " is no type of Connect");
         };
     }
@@ -51,41 +54,119 @@ record SourceValues(SchemaType format) {
         return schema == null ? null : schema.valueSchema();
     }
 
-    private static String time(String type, long ms) {
+    private static Declaration itemOf(DataType target) {
+        return target instanceof DataType.ListOf list ? list.item() : inUnion(target.element());
+    }
+
+    private static Declaration fieldOf(DataType target, String name) {
+        return switch (target) {
+            case DataType.Fields record -> record.declaration(name);
+            case DataType.MapOf map -> map.item();
+            default -> inUnion(target.field(name));
+        };
+    }
+
+    /// A part of one of a union's branches. It is not known to be a union itself.
+    private static Declaration inUnion(DataType type) {
+        return Declaration.of(type).required();
+    }
+
+    /// Avro's JSON would take the only key of `{"null": null}` for the name of a branch.
+    private Object inBranch(Map<String, Object> object, Declaration place) {
+        if (format != SchemaType.AVRO || place.isRequired() || object.size() != 1) return object;
+        return switch (place.type()) {
+            case DataType.MapOf _ -> Map.of("map", object);
+            case DataType.Fields record when record.types().keySet().containsAll(object.keySet()) ->
+                    Map.of(record.name(), object);
+            default -> object;
+        };
+    }
+
+    private Object decimal(BigDecimal number, DataType target) {
+        // Protobuf has no decimals of its own, so many of its schemas keep them in strings.
+        if (target == DataType.Simple.TEXT) return number.toPlainString();
+        // This precision stands for none, and so is no limit.
+        if (number.precision() > SourceSchema.DEFAULT_PRECISION
+                && target.equals(new DataType.Decimal(SourceSchema.DEFAULT_PRECISION, number.scale()))) {
+            return number.unscaledValue().toByteArray();
+        }
+        if (!(target instanceof DataType.Logical logical) || logical.isNumber()) return number;
+        return switch (logical.type()) {
+            case DECIMAL_BYTES -> unscaled(number, logical.scale());
+            case DECIMAL_DIGITS -> Map.of("value", number.toPlainString());
+            case DECIMAL_PARTS -> PlainJson.object("value", unscaled(number, number.scale()),
+                    "precision", format == SchemaType.PROTOBUF ? number.precision() : null,
+                    "scale", BigDecimal.valueOf(number.scale()));
+            default -> number;
+        };
+    }
+
+    private static String unscaled(BigDecimal number, int scale) {
+        BigDecimal scaled = number.setScale(scale, RoundingMode.DOWN);
+        if (scaled.compareTo(number) != 0) throw new IllegalArgumentException(number + " exceeds the scale " + scale);
+        return Base64.getEncoder().encodeToString(scaled.unscaledValue().toByteArray());
+    }
+
+    private static Object time(String type, long ms, DataType target) {
+        Object spelled = target instanceof DataType.Logical it ? it.type().spell(Duration.ofMillis(ms)) : null;
+        if (spelled != null) return spelled;
         Instant time = Instant.ofEpochMilli(ms);
         return switch (type) {
             case Date.LOGICAL_NAME -> LocalDate.ofInstant(time, ZoneOffset.UTC).toString();
-            case Time.LOGICAL_NAME -> DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(ms * 1_000_000));
+            // Connect allows 24:00, for which Java has no time of day.
+            case Time.LOGICAL_NAME -> target.equals(new DataType.Time(DataType.Time.Kind.TIME_OF_DAY, 3))
+                    ? BigDecimal.valueOf(ms)
+                    : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.ofNanoOfDay(ms * 1_000_000));
             case null, default -> time.toString();
         };
     }
 
-    private Object map(Schema schema, Map<?, ?> map, DataType target) {
-        var entries = new ArrayList<>();
-        var object = new LinkedHashMap<String, Object>();
-        map.forEach((key, each) -> {
-            Object name = plain(schema == null ? null : schema.keySchema(), key, target.element().field("key"));
-            if (target instanceof DataType.ListOf(DataType entry)) {
-                Object value = plain(elementOf(schema), each, entry.field("value"));
-                entries.add(PlainJson.object("key", name, "value", value));
-            } else if (name == null || name instanceof Map || name instanceof List) {
-                throw new IllegalArgumentException("the key of a map must be a text or a number");
-            } else {
-                object.put(name.toString(), plain(elementOf(schema), each, target.field(name.toString())));
-            }
-        });
-        return target instanceof DataType.ListOf ? entries : object;
+    private Object entries(Schema schema, Map<?, ?> map, DataType entry) {
+        return map.entrySet().stream().map(each -> {
+            Map<String, Object> both = entry(
+                    plain(schema == null ? null : schema.keySchema(), each.getKey(), fieldOf(entry, "key")),
+                    plain(elementOf(schema), each.getValue(), fieldOf(entry, "value")));
+            if (format != SchemaType.AVRO) both.values().removeIf(Objects::isNull);
+            return both;
+        }).toList();
     }
 
-    private Object struct(Struct struct, DataType target) {
+    static Map<String, Object> entry(Object key, Object value) {
+        var entry = new LinkedHashMap<String, Object>();
+        entry.put("key", key);
+        entry.put("value", value);
+        return entry;
+    }
+
+    private Map<String, Object> map(Schema schema, Map<?, ?> map, DataType target) {
+        var object = new LinkedHashMap<String, Object>();
+        map.forEach((key, each) -> {
+            Object name = plain(schema == null ? null : schema.keySchema(), key, Declaration.OPEN);
+            if (name == null || name instanceof Map || name instanceof List) {
+                throw new IllegalArgumentException("the key of a map must be a text or a number");
+            }
+            object.put(name.toString(), plain(elementOf(schema), each, fieldOf(target, name.toString())));
+        });
+        return object;
+    }
+
+    /// A column that is null must not become its default.
+    static Object valueOf(Struct struct, Field field) {
+        return field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
+    }
+
+    private Map<String, Object> struct(Struct struct, DataType target) {
         var fields = new LinkedHashMap<String, Object>();
         for (Field each : struct.schema().fields()) {
-            // A column that is null must not become its default.
-            Object value = each.schema().isOptional() ? struct.getWithoutDefault(each.name()) : struct.get(each);
-            // Only Avro gets explicit nulls, because it would give a missing field its default. JSON Schema may allow a
-            // missing field but not null.
-            if (value == null && format != SchemaType.AVRO) continue;
-            fields.put(each.name(), plain(each.schema(), value, target.field(each.name())));
+            Object value = settings.keepsNulls() ? valueOf(struct, each) : struct.get(each);
+            boolean isScrubbed = target.field(each.name()) == DataType.Simple.ANY && settings.scrubsNames();
+            String name = isScrubbed ? SourceSchema.scrubbed(each.name()) : each.name();
+            Declaration place = fieldOf(target, name);
+            // Null is written only where a missing field would get its default. JSON Schema may allow a missing field
+            // but not null.
+            boolean hasDefault = place.connect().hasDefault() && place.connect().index() != null;
+            if (value == null && format != SchemaType.AVRO && !hasDefault) continue;
+            fields.put(name, plain(each.schema(), value, place));
         }
         return fields;
     }

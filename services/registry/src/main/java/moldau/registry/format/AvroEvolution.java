@@ -1,6 +1,5 @@
 package moldau.registry.format;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.IdentityHashMap;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
-import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 
 /// Gives a decoded value the field names and the defaults of the reader's schema, at every level. Unlike Avro's own
@@ -25,6 +23,7 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private final Schema writer;
     private final MemoryMeter meter;
     private final Map<Schema.Field, Default> defaults = new IdentityHashMap<>();
+    private final Map<Schema, LogicalType> logicalTypes = new IdentityHashMap<>();
     /// The characters that renamed fields and defaults have added to the current value. The record's size does not
     /// bound them.
     private long chars;
@@ -43,12 +42,18 @@ final class AvroEvolution implements UnaryOperator<Object> {
 
     private Object evolved(Schema wanted, Schema written, Object value) {
         if (value instanceof String text) return promoted(wanted, written, text);
+        if (value instanceof Long) return LogicalType.recounted(value, logicalType(written), logicalType(wanted));
         Schema from = branchOf(written, value);
         Schema to = from == null ? null : readerOf(wanted, from);
         if (to == null) return value;
         if (!(value instanceof NamedBranch branch)) return inBranch(to, from, value);
         Object inner = inBranch(to, from, branch.value());
         return wanted.isUnion() ? new NamedBranch(to.getFullName(), inner) : inner;
+    }
+
+    private LogicalType logicalType(Schema schema) {
+        if (!logicalTypes.containsKey(schema)) logicalTypes.put(schema, AvroTypes.logicalType(schema));
+        return logicalTypes.get(schema);
     }
 
     /// Avro lets a string become bytes, and bytes a string. Bytes are shown in Base64, so the same text would stand
@@ -112,7 +117,7 @@ final class AvroEvolution implements UnaryOperator<Object> {
     }
 
     private Map<Object, Object> fields(Schema to, Schema from, Map<?, ?> written) {
-        var fields = new LinkedHashMap<Object, Object>();
+        var fields = new NamedRecord(to.getFullName());
         var rest = new LinkedHashMap<Object, Object>(written);
         // A new field may have the name that a renamed one was written with.
         List<String> renamed = to.getFields().stream().filter(each -> !written.containsKey(each.name()))
@@ -141,22 +146,8 @@ final class AvroEvolution implements UnaryOperator<Object> {
     }
 
     private static Default defaultOf(Schema.Field field) {
-        Map<?, ?> alone = withDefault(field);
+        Map<?, ?> alone = AvroDefaults.alone(field);
         byte[] json = PlainJson.write(alone).getBytes(StandardCharsets.UTF_8);
         return new Default(alone, json.length, PlainJson.treeBytes(json));
-    }
-
-    /// A record of only this field, with its default. It is written and read, so that dates and decimals look as they
-    /// do in other records. It is empty if there is no default that fits the field's type.
-    private static Map<?, ?> withDefault(Schema.Field field) {
-        if (!field.hasDefaultValue()) return Map.of();
-        try {
-            Schema alone =
-                    Schema.createRecord("Default", null, null, false, List.of(new Schema.Field(field, field.schema())));
-            var bytes = ByteBuffer.wrap(AvroWriting.write(alone, Map.of(), JsonSpelling.PLAIN));
-            return (Map<?, ?>) AvroReading.read(alone, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
-        } catch (AvroRuntimeException | IllegalArgumentException e) {
-            return Map.of();
-        }
     }
 }

@@ -90,7 +90,7 @@ final class AvroReading {
             case ARRAY -> list(schema.getElementType(), depth + 1);
             case MAP -> map(schema.getValueType(), depth + 1);
             case RECORD -> {
-                var fields = new LinkedHashMap<String, Object>();
+                var fields = new NamedRecord(schema.getFullName());
                 for (Schema.Field each : schema.getFields()) {
                     fields.put(counted(each.name()), value(each.schema(), depth + 1));
                 }

@@ -150,12 +150,12 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType type(String message) {
-        return new AvroTypes().of(schema);
+    public Declaration declaration(String message) {
+        return new AvroTypes().declaration(schema);
     }
 
     @Override
-    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer, MemoryMeter meter) {
+    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
         return writer instanceof AvroSchema other && !other.whole.equals(whole)
                 ? new AvroEvolution(schema, other.schema, meter) : null;
     }

@@ -1,8 +1,11 @@
 package moldau.registry.format;
 
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
 import moldau.registry.format.DataType.Simple;
 import moldau.registry.format.DataType.Time;
 import org.apache.avro.LogicalTypes;
@@ -12,7 +15,50 @@ import org.apache.avro.Schema;
 final class AvroTypes {
     private final Map<Schema, DataType> records = new IdentityHashMap<>();
 
-    DataType of(Schema schema) {
+    Declaration declaration(Schema schema) {
+        return declaration(schema, null);
+    }
+
+    /// @param field that has this schema; null for another place
+    private Declaration declaration(Schema schema, Schema.Field field) {
+        Schema only = withoutNull(schema);
+        var properties = new HashMap<>(only.getObjectProps());
+        Object ofConnect = properties.get(ConnectMetadata.DEFAULT);
+        boolean hasDefault = field != null && field.hasDefaultValue();
+        if (hasDefault && !schema.isNullable()) properties.put(ConnectMetadata.DEFAULT, true);
+        Supplier<Object> defaultValue = hasDefault && (ofConnect == null || !schema.isNullable())
+                ? () -> AvroDefaults.alone(field).get(field.name())
+                : ofConnect == null ? Declaration.NO_DEFAULT : () -> AvroDefaults.decoded(only, ofConnect);
+        return new Declaration(of(schema), !schema.isNullable(), defaultValue, ConnectMetadata.of(properties));
+    }
+
+    /// The one branch of a union that is not null; otherwise the schema itself.
+    private static Schema withoutNull(Schema schema) {
+        if (!schema.isUnion()) return schema;
+        List<Schema> others = schema.getTypes().stream().filter(each -> !each.isNullable()).toList();
+        return others.size() == 1 ? others.getFirst() : schema;
+    }
+
+    /// @return null if the schema names no logical type that decoding leaves as it is
+    static LogicalType logicalType(Schema nullable) {
+        Schema schema = withoutNull(nullable);
+        return switch (schema.getProp("logicalType")) {
+            // Avro's library ignores a decimal whose scale is negative or above its precision. Databases have both.
+            case "decimal" -> LogicalType.DECIMAL_BYTES;
+            case "big-decimal" -> LogicalType.DECIMAL_WITH_SCALE;
+            case null, default -> schema.getLogicalType() != null || schema.isUnion() ? null : LogicalType.named(
+                    Objects.requireNonNullElse(schema.getProp(ConnectMetadata.NAME), schema.getFullName()));
+        };
+    }
+
+    private DataType of(Schema schema) {
+        LogicalType logical = schema.isUnion() ? null : logicalType(schema);
+        if (logical == null) return spelled(schema);
+        Integer scale = ConnectMetadata.integer(schema.getObjectProp("scale"));
+        return logical.on(spelled(schema), scale != null ? scale : ConnectMetadata.of(schema.getObjectProps()).scale());
+    }
+
+    private DataType spelled(Schema schema) {
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             return new DataType.Decimal(decimal.getPrecision(), decimal.getScale());
         }
@@ -25,25 +71,18 @@ final class AvroTypes {
             case DOUBLE -> Simple.DOUBLE;
             case STRING, ENUM -> Simple.TEXT;
             case BYTES, FIXED -> Simple.BYTES;
-            case ARRAY -> new DataType.ListOf(of(schema.getElementType()));
-            case MAP -> new DataType.MapOf(of(schema.getValueType()));
+            case ARRAY -> new DataType.ListOf(declaration(schema.getElementType()));
+            case MAP -> new DataType.MapOf(declaration(schema.getValueType()));
             case UNION -> DataType.oneOf(schema.getTypes().stream().map(this::of).toList());
             case RECORD -> records.containsKey(schema) ? records.get(schema) : record(schema);
         };
     }
 
     private DataType record(Schema schema) {
-        var fields = new DataType.Fields(schema.getFullName());
+        var fields = new DataType.Fields(schema.getFullName(), ConnectMetadata.of(schema.getObjectProps()));
         records.put(schema, fields);
-        for (Schema.Field each : schema.getFields()) fields.add(each.name(), of(each.schema()), details(each.schema()));
+        for (Schema.Field each : schema.getFields()) fields.add(each.name(), declaration(each.schema(), each));
         return fields;
-    }
-
-    private static DataType.Details details(Schema field) {
-        List<Schema> types = field.isUnion() ? field.getTypes().stream().filter(each -> !each.isNullable()).toList()
-                : List.of(field);
-        return new DataType.Details(!field.isNullable(),
-                types.size() == 1 ? types.getFirst().getObjectProps() : Map.of());
     }
 
     private static DataType timeOr(Simple number, Schema schema) {

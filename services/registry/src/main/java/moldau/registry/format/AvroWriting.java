@@ -41,11 +41,22 @@ final class AvroWriting {
     private JsonSpelling spelling = JsonSpelling.PLAIN;
 
     static byte[] write(Schema schema, Object value, JsonSpelling spelling) {
+        var writing = new AvroWriting();
+        writing.spelling = spelling;
+        return writing.encoded(schema, value);
+    }
+
+    /// @param value spelled as the default of a field
+    static byte[] writeDefault(Schema schema, Object value) {
+        var writing = new AvroWriting();
+        writing.presetDepth = 1;
+        return writing.encoded(schema, value);
+    }
+
+    private byte[] encoded(Schema schema, Object value) {
         try {
-            var writing = new AvroWriting();
-            writing.spelling = spelling;
-            writing.value(schema, value, "");
-            return writing.bytes.toByteArray();
+            value(schema, value, "");
+            return bytes.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException("only memory is written to", e);
         } catch (StackOverflowError e) {
@@ -102,6 +113,8 @@ final class AvroWriting {
     private void record(Schema schema, Map<?, ?> fields, String path) throws IOException {
         for (Object name : fields.keySet()) {
             if (presetDepth > 0 || schema.getField((String) name) != null) continue;
+            // An export names the type, and so rules out the other branches of a union.
+            if (name.equals(TypeNames.FIELD) && schema.getFullName().equals(fields.get(name))) continue;
             throw new IllegalArgumentException(
                     Printable.of(below(path, name)) + " is not a field of " + schema.getName() + ", whose fields are "
                     + schema.getFields().stream().map(Schema.Field::name).toList());
@@ -256,6 +269,7 @@ final class AvroWriting {
 
     private byte[] binary(Schema schema, Object value, String path) {
         boolean isFixed = schema.getType() == Schema.Type.FIXED;
+        if (value instanceof byte[] encoded && !isFixed) return encoded;
         boolean isDecimal = value instanceof BigDecimal && schema.getLogicalType() instanceof LogicalTypes.Decimal;
         if (spelling == JsonSpelling.STANDARD && presetDepth == 0 && !isDecimal) return characters(schema, value, path);
         try {

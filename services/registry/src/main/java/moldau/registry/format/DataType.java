@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// The type that a schema declares for a value, at every level, in terms that all formats share. It describes what
-/// [ParsedSchema#decode] gives in the plain spelling, without the names of union branches.
+/// [ParsedSchema#decode] gives in the plain spelling, without the names of union branches. SQL, Parquet, conditions,
+/// charts and the converter all take the meaning of a value from here.
 public sealed interface DataType {
     enum Simple implements DataType {
         /// The schema leaves the type open, or there is no schema.
@@ -24,20 +26,86 @@ public sealed interface DataType {
         DATE
     }
 
-    record Decimal(int precision, int scale) implements DataType {}
+    record Decimal(int precision, int scale) implements DataType {
+        /// Protobuf's `uint64`, whose values are digits in quotes.
+        public static final Decimal UNSIGNED_64 = new Decimal(20, 0);
+    }
 
     /// @param digits of a second's fraction that a value may have
     record Time(Kind kind, int digits) implements DataType {
         public enum Kind { INSTANT, LOCAL_DATE_TIME, TIME_OF_DAY }
     }
 
-    record ListOf(DataType element) implements DataType {}
+    /// A time or a number that is decoded as something else, such as a count of days.
+    ///
+    /// @param scale of a decimal; null if each value has its own
+    record Logical(LogicalType type, DataType spelled, Integer scale) implements DataType {
+        /// See [LogicalType#meaningOf].
+        public Object meaningOf(Object value) {
+            return type.meaningOf(value, scale);
+        }
 
-    /// Its keys are texts, as in JSON.
-    record MapOf(DataType element) implements DataType {
+        public boolean isDecimal() {
+            return type.kind() == LogicalType.Kind.DECIMAL;
+        }
+
+        @Override
+        public Logical logical() {
+            return this;
+        }
+
         @Override
         public DataType field(String name) {
-            return element;
+            return spelled.field(name);
+        }
+    }
+
+    record ListOf(Declaration item) implements DataType {
+        @Override
+        public DataType element() {
+            return item.type();
+        }
+    }
+
+    /// Its keys are texts, as in JSON.
+    record MapOf(Declaration item) implements DataType {
+        @Override
+        public DataType element() {
+            return item.type();
+        }
+
+        @Override
+        public DataType field(String name) {
+            return item.type();
+        }
+    }
+
+    /// A value that is read by a later version of its schema. It keeps the fields that this version lacks.
+    record Evolved(DataType latest, DataType written) implements DataType {
+        public static DataType of(DataType latest, DataType written) {
+            if (latest == Simple.ANY) return written;
+            return written == Simple.ANY || latest.equals(written) ? latest : new Evolved(latest, written);
+        }
+
+        @Override
+        public DataType field(String name) {
+            return of(latest.field(name), written.field(name));
+        }
+
+        @Override
+        public DataType element() {
+            return of(latest.element(), written.element());
+        }
+
+        @Override
+        public List<DataType> branches() {
+            return oneOf(List.of(latest, written)).branches();
+        }
+
+        @Override
+        public Logical logical() {
+            // A time is converted to the latest unit, but a decimal keeps the scale that it was written with.
+            return written.logical() instanceof Logical own && own.isDecimal() ? own : latest.logical();
         }
     }
 
@@ -52,30 +120,31 @@ public sealed interface DataType {
         public DataType element() {
             return oneOf(branches.stream().map(DataType::element).toList());
         }
-    }
 
-    /// What Avro says about a field beside its type.
-    ///
-    /// @param isRequired whether it is never null
-    /// @param properties that the schema's author has added to its type
-    record Details(boolean isRequired, Map<String, Object> properties) {
-        public static final Details NONE = new Details(false, Map.of());
+        @Override
+        public Logical logical() {
+            Logical first = branches.getFirst().logical();
+            return first != null && branches.stream().allMatch(each -> each instanceof Logical other
+                    && other.type == first.type && Objects.equals(other.scale, first.scale)) ? first : null;
+        }
     }
 
     /// A record, an object or a message. It may contain itself, so it is equal only to itself.
     final class Fields implements DataType {
         private final Map<String, DataType> types = new LinkedHashMap<>();
-        private final Map<String, Details> details = new HashMap<>();
+        private final Map<String, Declaration> declarations = new HashMap<>();
         private final String name;
+        private final ConnectMetadata connect;
 
-        Fields(String name) {
+        Fields(String name, ConnectMetadata connect) {
             this.name = name;
+            this.connect = connect;
         }
 
         /// Adds a field. Called only while the type is being built from a schema.
-        void add(String field, DataType type, Details more) {
-            types.put(field, type);
-            details.put(field, more);
+        void add(String field, Declaration declaration) {
+            types.put(field, declaration.type());
+            declarations.put(field, declaration);
         }
 
         /// Returns the record's or message's name, or null if it has none.
@@ -83,8 +152,12 @@ public sealed interface DataType {
             return name;
         }
 
-        public Details details(String field) {
-            return details.get(field);
+        public ConnectMetadata connect() {
+            return connect;
+        }
+
+        public Declaration declaration(String field) {
+            return declarations.getOrDefault(field, Declaration.OPEN);
         }
 
         /// Returns the fields' types by name, in the order of the schema.
@@ -113,9 +186,24 @@ public sealed interface DataType {
         return List.of(this);
     }
 
+    /// Returns the logical type that all values have, or null if they mean what they show.
+    default Logical logical() {
+        return null;
+    }
+
+    /// The type that the decoded values have, whatever they mean.
+    default DataType spelled() {
+        return this;
+    }
+
+    /// The type in the latest version of the schema that declares it.
+    default DataType latest() {
+        return this;
+    }
+
     default boolean isNumber() {
         return this == Simple.INT32 || this == Simple.INT64 || this == Simple.FLOAT || this == Simple.DOUBLE
-                || this instanceof Decimal;
+                || this instanceof Decimal || this instanceof Logical && spelled().isNumber();
     }
 
     /// Returns the flattened union of these types. [Simple#ANY] is left out, because it says nothing about a value.

@@ -185,8 +185,8 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType type(String message) {
-        return new JsonSchemaTypes().of(documents.root());
+    public Declaration declaration(String message) {
+        return new JsonSchemaTypes().declaration(documents.root());
     }
 
     private static FieldType.Kind kind(Object property) {

@@ -75,18 +75,27 @@ public interface ParsedSchema {
         return null;
     }
 
-    /// The type of its values, at every level. It is worked out at each call.
+    /// What it declares about its values, at every level. It is worked out at each call.
     ///
     /// @param message of Protobuf; null for the first
-    DataType type(String message);
+    Declaration declaration(String message);
+
+    /// The type of [#declaration].
+    default DataType type(String message) {
+        return declaration(message).type();
+    }
 
     /// Gives the values of another schema the field names and defaults of this one. The result is for one thread,
     /// and takes what [#decode] gives in the plain spelling.
     ///
+    /// @param message of Protobuf; null for other formats
     /// @param meter is told what the added names and defaults take
     /// @return null if the values stay as they are
-    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer, MemoryMeter meter) {
-        return null;
+    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
+        if (writer.getClass() != getClass() || writer == this) return null;
+        Declaration wanted = declaration(message);
+        return wanted.type() == DataType.Simple.ANY ? null
+                : new FieldEvolution(wanted, writer.declaration(message), meter);
     }
 
     /// Whether the whole schema is Avro's `string`, as is common for keys. Such a value is typed and shown without

@@ -128,9 +128,9 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public DataType type(String name) {
+    public Declaration declaration(String name) {
         Descriptor message = messageOrFirst(name);
-        return message == null ? DataType.Simple.ANY : new ProtoTypes().of(message);
+        return message == null ? Declaration.OPEN : Declaration.of(new ProtoTypes(resolved).of(message));
     }
 
     private Descriptor messageOrFirst(String name) {

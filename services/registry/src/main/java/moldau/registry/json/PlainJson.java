@@ -82,7 +82,8 @@ public final class PlainJson {
         return "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
     }
 
-    private static Object value(JsonParser parser) {
+    /// Reads the value at whose start the parser is, and leaves the parser at its end.
+    public static Object value(JsonParser parser) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var map = new LinkedHashMap<String, Object>();

@@ -10,10 +10,11 @@ public sealed interface Decoded {
     /// @param isStructure whether it is an object or a list
     /// @param searched what conditions look at: the text without the names of the branches of Avro's unions
     /// @param evolved the same value by the reader's schema; null if that was not asked for, or is the writer's
-    record Text(String text, String format, int id, boolean isStructure, String searched, Text evolved)
-            implements Decoded {
+    /// @param tree the value from which the text was written; null without a schema, as is `plan`
+    record Text(String text, String format, int id, boolean isStructure, String searched, Text evolved, Object tree,
+            ReadingPlan plan) implements Decoded {
         public Text(String text, String format, int id, boolean isStructure) {
-            this(text, format, id, isStructure, text, null);
+            this(text, format, id, isStructure, text, null, null, null);
         }
 
         /// The value in which fields are looked up.

@@ -3,6 +3,7 @@ package moldau.registry.record;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.util.Locale;
 import java.util.Objects;
@@ -10,6 +11,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
+import moldau.registry.format.DataType;
+import moldau.registry.format.LogicalType;
 import moldau.registry.json.PlainJson;
 
 /// One comparison of a [Where], such as `total > 100`. It remembers whether any record could be compared at all, so
@@ -18,6 +21,7 @@ final class FieldComparison implements Predicate<RecordFields> {
     private static final Pattern AGO = Pattern.compile("(?i)now(?:\\s*-\\s*(\\d{1,6})\\s*([smhd]))?");
     private static final Pattern DIGIT = Pattern.compile("\\d");
     private static final int YEAR_DIGITS = 4;
+    private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(10_000, 1, 1).toEpochDay());
     private static final int INCOMPARABLE = Integer.MIN_VALUE;
 
     private final FieldPath path;
@@ -26,10 +30,15 @@ final class FieldComparison implements Predicate<RecordFields> {
     /// Null unless the wanted value is a time.
     private final Instant wantedTime;
     private final LocalTime wantedTimeOfDay;
+    private final Duration wantedSinceMidnight;
+    private final Duration wantedLength;
     private final boolean isWholeDay;
     private boolean wasCompared;
     /// A value of the field that could not be compared with the wanted one.
     private Object incomparable;
+    /// A number that was compared with a time, and may count days although no schema says so.
+    private Object smallNumber;
+    private boolean hasSeenLikelyTime;
 
     /// @throws IllegalArgumentException if `value` is not a value
     FieldComparison(FieldPath path, String sign, String value) {
@@ -38,6 +47,9 @@ final class FieldComparison implements Predicate<RecordFields> {
         this.wanted = value(value);
         this.wantedTime = wanted instanceof String text ? TimeText.parse(text) : null;
         this.wantedTimeOfDay = wanted instanceof String text ? TimeText.timeOfDay(text) : null;
+        this.wantedSinceMidnight = wantedTimeOfDay != null ? Duration.ofNanos(wantedTimeOfDay.toNanoOfDay())
+                : (Duration) LogicalType.TIME_TEXT.meaningOf(wanted, null);
+        this.wantedLength = (Duration) LogicalType.DURATION_TEXT.meaningOf(wanted, null);
         this.isWholeDay = wantedTime != null && TimeText.isDate((String) wanted);
     }
 
@@ -59,16 +71,18 @@ final class FieldComparison implements Predicate<RecordFields> {
 
     @Override
     public boolean test(RecordFields record) {
-        return path.allIn(record).stream().anyMatch(this::accepts);
+        DataType.Logical type = path.logicalTypeIn(record);
+        return path.allIn(record).stream().anyMatch(each -> accepts(each, type));
     }
 
-    private boolean accepts(Object found) {
+    /// @param type null if the value means what it shows
+    private boolean accepts(Object found, DataType.Logical type) {
         if (found == null) return wanted == null && sign.equals("=");
         if (sign.equals("contains")) {
             wasCompared = true;
             return new WordSearch(String.valueOf(wanted)).isIn(found.toString());
         }
-        int order = order(found);
+        int order = type == null ? order(found) : order(found, type);
         if (order == INCOMPARABLE) return isEqualOrNot(found);
         wasCompared = true;
         return switch (sign) {
@@ -89,6 +103,22 @@ final class FieldComparison implements Predicate<RecordFields> {
         return asksEquality && Objects.equals(found, wanted) == sign.equals("=");
     }
 
+    /// A time that is spelled as a number can be compared with a time, and also with a number.
+    private int order(Object found, DataType.Logical type) {
+        Duration length = type.type().kind() == LogicalType.Kind.DURATION ? wantedLength : wantedSinceMidnight;
+        return switch (type.meaningOf(found)) {
+            case BigDecimal number when wanted instanceof BigDecimal other -> number.compareTo(other);
+            case Instant time when wantedTime != null -> orderOfTime(time);
+            case Duration time when length != null -> time.compareTo(length);
+            case null, default -> wantedTime != null && type.isNumber() ? INCOMPARABLE : order(found);
+        };
+    }
+
+    private int orderOfTime(Instant time) {
+        if (time.isBefore(wantedTime)) return -1;
+        return (isWholeDay ? time.isBefore(wantedTime.plus(Duration.ofDays(1))) : time.equals(wantedTime)) ? 0 : 1;
+    }
+
     private int order(Object found) {
         if (wanted instanceof BigDecimal other) {
             BigDecimal number = RecordFields.number(found);
@@ -96,8 +126,10 @@ final class FieldComparison implements Predicate<RecordFields> {
         }
         Instant time = wantedTime == null ? null : time(found);
         if (time != null) {
-            if (time.isBefore(wantedTime)) return -1;
-            return (isWholeDay ? time.isBefore(wantedTime.plus(Duration.ofDays(1))) : time.equals(wantedTime)) ? 0 : 1;
+            boolean isSmall = found instanceof BigDecimal number && number.abs().compareTo(DAYS_MAX) < 0;
+            if (isSmall && !time.equals(Instant.EPOCH)) smallNumber = found;
+            hasSeenLikelyTime |= !isSmall;
+            return orderOfTime(time);
         }
         if (!(found instanceof String text && wanted instanceof String other)) return INCOMPARABLE;
         LocalTime timeOfDay = wantedTimeOfDay == null ? null : TimeText.timeOfDay(text);
@@ -125,10 +157,14 @@ final class FieldComparison implements Predicate<RecordFields> {
         return found instanceof String text ? TimeText.parse(text) : null;
     }
 
-    /// Why none of the records so far could be compared; null if one could.
+    /// Why none of the records so far could be compared, or why the result is doubtful; otherwise null.
     String remark() {
-        if (wasCompared || wanted == null && sign.equals("=")) return null;
         String name = "“" + Printable.escape(path.toString()) + "”";
+        if (smallNumber != null && !hasSeenLikelyTime) {
+            return name + " has numbers such as " + smallNumber + ", which were taken for seconds since 1970 because"
+                    + " no schema gives their unit; if they count days, compare them with a number";
+        }
+        if (wasCompared || wanted == null && sign.equals("=")) return null;
         if (incomparable == null) return "none of the records that were read has " + name;
         return name + " has values such as " + shown(incomparable) + ", which cannot be compared with " + shown(wanted);
     }

@@ -9,6 +9,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
+import moldau.registry.format.DataType;
+import moldau.registry.format.TypeNames;
 import moldau.wire.batch.Header;
 
 /// The name of a part of a record, as people write it in a condition, a chart or a list of columns.
@@ -79,6 +81,31 @@ public final class FieldPath {
         return found instanceof Matches all ? all : Collections.singletonList(found);
     }
 
+    /// As [#allIn], with numbers in the place of decimals that a schema spells as bytes or objects.
+    public List<Object> allWithDecimalsIn(RecordFields fields) {
+        DataType.Logical type = logicalTypeIn(fields);
+        if (type == null || !type.isDecimal()) return allIn(fields);
+        return allIn(fields).stream().map(it -> type.meaningOf(it) instanceof BigDecimal number ? number : it).toList();
+    }
+
+    /// The logical type that the record's schema gives this part; null if it has none.
+    DataType.Logical logicalTypeIn(RecordFields fields) {
+        Decoded.Text decoded = part == Part.KEY || part == Part.VALUE ? fields.withSchema(part == Part.KEY) : null;
+        if (decoded == null) return null;
+        DataType type = decoded.plan().type();
+        return (inner == null ? type : typeWithin(type, inner)).logical();
+    }
+
+    private static DataType typeWithin(DataType type, String path) {
+        boolean hasElements = type.element() != DataType.Simple.ANY;
+        if (!hasElements && type.field(path) != DataType.Simple.ANY) return type.field(path);
+        int dot = path.indexOf('.');
+        DataType child = hasElements ? type.element() : type.field(dot < 0 ? path : path.substring(0, dot));
+        // The key of a map may contain dots.
+        boolean isLast = dot < 0 || child.logical() != null && child.latest().spelled() instanceof DataType.Simple;
+        return isLast ? child : typeWithin(child, path.substring(dot + 1));
+    }
+
     /// Whether both paths have a `*` that stands for the same elements.
     public boolean sharesElementsWith(FieldPath other) {
         return part == other.part && !elements().isEmpty() && elements().equals(other.elements());
@@ -107,7 +134,11 @@ public final class FieldPath {
     /// A renamed field is also found by the name that it was written with, because a whole value shows that name.
     private Object inValue(RecordFields fields) {
         Object field = within(fields.value(), inner);
-        return field != null ? field : within(fields.writtenValue(), inner);
+        if (field == null) field = within(fields.writtenValue(), inner);
+        Decoded.Text decoded = fields.withSchema(false);
+        boolean asksType = inner.equals(TypeNames.FIELD) || inner.endsWith("." + TypeNames.FIELD);
+        return asksType && field == null && decoded != null
+                ? within(decoded.plan().withTypeNames(decoded.tree()), inner) : field;
     }
 
     /// As [#in], but a whole key, value or header is written so that no byte of it is lost.

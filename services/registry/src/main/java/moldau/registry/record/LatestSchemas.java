@@ -11,7 +11,7 @@ import moldau.registry.store.SubjectNames;
 import moldau.wire.batch.SchemaMark;
 
 /// The reader's schema of a topic's values, which is the latest version of the subject `TOPIC-value`. Whatever names
-/// fields reads Avro values by it: SQL, CSV exports, conditions and charts. A whole value is shown as it was written.
+/// fields reads values by it: SQL, CSV exports, conditions and charts. A whole value is shown as it was written.
 /// For any thread.
 public final class LatestSchemas {
     private final Supplier<RegistryClient> registry;

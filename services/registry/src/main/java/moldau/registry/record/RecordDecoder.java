@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import moldau.client.Received;
 import moldau.registry.format.JsonSpelling;
 import moldau.registry.format.NamedBranch;
@@ -30,7 +28,7 @@ import moldau.wire.batch.SchemaMark;
 /// unless [#readAs] chooses a format. The registry is first contacted when a record names a schema. Not thread-safe.
 public final class RecordDecoder {
     private static final int SCHEMAS_MAX = 200;
-    private static final String AVRO = "AVRO";
+    private static final int PLANS_MAX = 1_000;
     /// How long a failed schema lookup is cached before it is retried.
     private static final Duration DOUBT = Duration.ofSeconds(10);
 
@@ -49,22 +47,20 @@ public final class RecordDecoder {
         }
     }
 
-    /// How the values of one writer's schema are read by the latest one. Both are null if they stay as they are.
-    private record Evolution(ParsedSchema reader, UnaryOperator<Object> ofValue) {}
+    /// @param message of Protobuf; null for other formats
+    private record Planned(Named schema, String message, boolean isByLatest) {}
 
     private final RegistryClient registry;
     private final JsonSpelling spelling;
     private final MemoryMeter meter;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Named, Reference<Evolution>> evolutions = new HashMap<>();
+    private final Map<Planned, Reference<ReadingPlan>> plans = new HashMap<>();
     /// The last failure of an unavailable registry, or null. It applies to all ids for a while, so that each does not
     /// wait for its own timeout.
     private Found silence;
     private ParsedSchema lastSchema;
     private ParsedSchema lastReaderSchema;
     private String lastMessage;
-    /// The callback of [#watchedBy], or null.
-    private Consumer<Object> watcher;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -87,12 +83,6 @@ public final class RecordDecoder {
         return this;
     }
 
-    /// @param values receives each value that was decoded with a schema, before it is converted to text
-    public RecordDecoder watchedBy(Consumer<Object> values) {
-        watcher = values;
-        return this;
-    }
-
     public ReadAs keyAs() {
         return keyAs;
     }
@@ -111,7 +101,7 @@ public final class RecordDecoder {
         return decode(record, record.value(), SchemaMark.VALUE, valueAs, null);
     }
 
-    /// As [#value], for a reader of its fields: an Avro value comes also as [Decoded.Text#evolved].
+    /// As [#value], for a reader of its fields: an older value comes also as [Decoded.Text#evolved].
     public Decoded valueBy(LatestSchemas latest, Received record) {
         assert spelling == JsonSpelling.PLAIN : spelling;
         return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest);
@@ -127,7 +117,7 @@ public final class RecordDecoder {
         return lastReaderSchema;
     }
 
-    /// The Protobuf message of the value that [#valueBy] or a watched decoder has just read; null for another format.
+    /// The Protobuf message of the value that was decoded last; null for another format.
     public String lastMessage() {
         return lastMessage;
     }
@@ -174,48 +164,44 @@ public final class RecordDecoder {
         var named = new Named(part.subject(record.topic()), id, guid);
         Found found = find(named);
         if (lastSchema == null) return found.failure;
-        Evolution evolution = null;
-        if (latest != null && found.type.equals(AVRO)) {
-            evolution = evolution(named, latest, record.topic());
-            if (evolution == null) return silence.failure;
-        }
         try {
-            if (latest != null || watcher != null) lastMessage = lastSchema.messageOf(payload);
+            lastMessage = lastSchema.messageOf(payload);
+            ReadingPlan plan = plan(named, latest, record.topic());
+            if (plan == null) return silence.failure;
             Object value = lastSchema.decode(payload, spelling, meter);
-            if (watcher != null) watcher.accept(value);
-            Decoded.Text written = text(value, found.type, id);
-            if (evolution == null || evolution.ofValue == null || !written.isStructure()) return written;
+            Decoded.Text written = text(value, found.type, id, plan);
+            if (plan.reader() == null || !written.isStructure()) return written;
+            lastReaderSchema = plan.reader();
             // The evolved value is a second tree and a second text.
             meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
-            lastReaderSchema = evolution.reader;
-            return new Decoded.Text(written.text(), AVRO, id, true, written.searched(),
-                    text(evolution.ofValue.apply(value), AVRO, id));
+            Object evolved = plan.evolved(value);
+            return evolved == value ? written : new Decoded.Text(written.text(), found.type, id, true,
+                    written.searched(), text(evolved, found.type, id, plan), value, plan);
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
         }
     }
 
-    private Decoded.Text text(Object value, String format, int id) {
+    private Decoded.Text text(Object value, String format, int id, ReadingPlan plan) {
         String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
         return new Decoded.Text(text, format, id, value instanceof Map || value instanceof List,
-                NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text, null);
+                NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text, null, value, plan);
     }
 
-    /// Returns the conversion from [#lastSchema] to the topic's latest schema. Returns null if the registry is
-    /// unavailable, with the failure in `silence`.
-    private Evolution evolution(Named named, LatestSchemas latest, String topic) {
-        Reference<Evolution> kept = evolutions.get(named);
-        Evolution evolution = kept == null ? null : kept.get();
-        if (evolution != null || silence != null && silence.isFailing()) return evolution;
+    /// Returns the plan for [#lastSchema], or null if the registry is unavailable, with the failure in `silence`.
+    private ReadingPlan plan(Named named, LatestSchemas latest, String topic) {
+        var key = new Planned(named, lastMessage, latest != null);
+        Reference<ReadingPlan> kept = plans.get(key);
+        ReadingPlan plan = kept == null ? null : kept.get();
+        if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
-            ParsedSchema reader = latest.of(topic);
-            UnaryOperator<Object> ofValue = reader == null ? null : reader.evolutionFrom(lastSchema, meter);
-            evolution = new Evolution(ofValue == null ? null : reader, ofValue);
-            evolutions.put(named, new SoftReference<>(evolution));
+            plan = new ReadingPlan(lastSchema, latest == null ? null : latest.of(topic), lastMessage, meter);
+            if (plans.size() == PLANS_MAX) plans.clear();
+            plans.put(key, new SoftReference<>(plan));
         } catch (RegistryError e) {
             silence = new Found(null, null, new Decoded.Unanswered(e), System.nanoTime());
         }
-        return evolution;
+        return plan;
     }
 
     /// Looks up a schema in the cache or the registry, and sets [#lastSchema].
@@ -236,7 +222,7 @@ public final class RecordDecoder {
             if (e.status() >= 500) silence = found;
         }
         schemas.put(named, found);
-        if (schemas.size() > SCHEMAS_MAX) evolutions.remove(schemas.pollFirstEntry().getKey());
+        if (schemas.size() > SCHEMAS_MAX) schemas.pollFirstEntry();
         return found;
     }
 }

@@ -72,6 +72,12 @@ public final class RecordFields {
         return !read.isStructure() || !read.text().equals(read.searched());
     }
 
+    /// The key or the value in which fields are looked up; null unless it was decoded with a schema.
+    Decoded.Text withSchema(boolean isKey) {
+        Decoded.Text decoded = isKey ? decodedKey : decodedValue;
+        return decoded == null || decoded.plan() == null ? null : decoded.forFields();
+    }
+
     public Received record() {
         return record;
     }

@@ -1,5 +1,6 @@
 package moldau.trials.tools;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,12 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
 import moldau.registry.connect.RegistryConversion;
+import moldau.registry.record.RecordEncoder;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
@@ -23,10 +28,12 @@ import org.apache.avro.io.DecoderFactory;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
 import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaAndValue;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.ConnectException;
 import org.apache.kafka.connect.errors.DataException;
 import org.apache.kafka.connect.storage.Converter;
 import org.junit.jupiter.api.AfterAll;
@@ -57,10 +64,15 @@ class RegistryConversionTest {
     }
 
     private static Converter converter(String... flags) {
+        return converter(false, flags);
+    }
+
+    /// @param flags the names of settings that are true, or `NAME=VALUE`
+    private static Converter converter(boolean isKey, String... flags) {
         var settings = new HashMap<>(Map.of("schema.registry.url", server.consoleAddress().orElseThrow()));
-        for (String each : flags) settings.put(each, "true");
+        for (String each : flags) settings.put(each.split("=")[0], (each + "=true").split("=")[1]);
         var converter = new RegistryConversion();
-        converter.configure(settings, false);
+        converter.configure(settings, isKey);
         return converter;
     }
 
@@ -113,7 +125,7 @@ class RegistryConversionTest {
         converter.fromConnectData("grown", first, new Struct(first).put("m", Map.of()));
         byte[] bytes = converter.fromConnectData("grown", second, new Struct(second).put("m", Map.of(1, "a")));
 
-        assertEquals("Struct{m=[Struct{key=1,value=a}],fee=-0.5}", read("grown", bytes).toString());
+        assertEquals("Struct{m={1=a},fee=-0.5}", read("grown", bytes).toString());
         assertEquals(List.of(1, 2), registry.versions("grown-value", false));
     }
 
@@ -134,6 +146,110 @@ class RegistryConversionTest {
             assertEquals(NOON, read(topic, bytes, "cut.times.to.milliseconds").get("at"));
             assertThrows(DataException.class, () -> converter().fromConnectData(topic, null, Map.of("id", 0.5)));
         }
+    }
+
+    @Test
+    void randomSchemasMakeTheRoundTrip() {
+        Converter converter = converter();
+        assertAll(IntStream.range(0, 300).mapToObj(seed -> () -> {
+            var data = new RandomConnectData(new Random(new Random(seed).nextLong()));
+            Schema schema = data.schema(3);
+            for (int i = 0; i < 5; i++) {
+                Object value = data.value(schema);
+                String topic = "seed-" + seed;
+                SchemaAndValue back = converter.toConnectData(topic, converter.fromConnectData(topic, schema, value));
+
+                assertEquals(RandomConnectData.described(List.of(schema, value)),
+                        RandomConnectData.described(List.of(back.schema(), back.value())), topic);
+            }
+        }));
+    }
+
+    private static int registerAvro(String subject, String schema) {
+        var definition = new SchemaDefinition("AVRO", schema, List.of(), null, null);
+        return registry.register(subject, definition, false, Map.of()).id();
+    }
+
+    @Test
+    void keysKeepTheBytesThatAnotherConverterGaveThem() {
+        Schema key = SchemaBuilder.struct().name("shop.Key").field("id", SchemaBuilder.int32().defaultValue(0).build())
+                .build();
+        String text = """
+                {"type":"record","name":"Key","namespace":"shop","fields":[{"name":"id","type":%s,"default":0}],\
+                "connect.name":"shop.Key"}""";
+        String ofConfluent = text.formatted("{\"type\":\"int\",\"connect.default\":0}");
+        registerAvro("both-key", ofConfluent);
+        Map<String, Integer> ids = Map.of("confluent", registerAvro("confluent-key", ofConfluent),
+                "both", registerAvro("both-key", text.formatted("\"int\"")),
+                "other", registerAvro("other-key", text.formatted("\"int\",\"doc\":\"x\"").replace("Key", "K")),
+                "new", registerAvro("elsewhere", ofConfluent));
+
+        ids.forEach((topic, id) -> assertArrayEquals(ByteBuffer.allocate(6).putInt(1, id).put(5, (byte) 14).array(),
+                converter(true).fromConnectData(topic, key, new Struct(key).put("id", 7)), topic));
+    }
+
+    @Test
+    void aSubjectWithTheFormerNamesGoesOn() {
+        register("former", "AVRO", """
+                {"type":"record","name":"connect.Record","fields":[{"name":"a","type":"int"}]}""");
+        Schema grown = SchemaBuilder.struct().field("a", Schema.INT32_SCHEMA).field("b", Schema.OPTIONAL_INT8_SCHEMA)
+                .build();
+
+        byte[] bytes = converter().fromConnectData("former", grown, new Struct(grown).put("a", 1).put("b", (byte) 2));
+
+        assertEquals("Struct{a=1,b=2}", read("former", bytes).toString());
+    }
+
+    @Test
+    void confluentsSettingsAreHonoured() {
+        Schema row = SchemaBuilder.struct().name("shop.Row")
+                .field("1st ä", SchemaBuilder.string().optional().defaultValue("d").build()).build();
+        String strategy = "value.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicRecordNameStrategy";
+        Converter strict = converter(strategy, "scrub.invalid.names", "auto.register.schemas=false",
+                "ignore.default.for.nullables=false");
+
+        assertThrows(ConnectException.class, () -> strict.fromConnectData("set", row, new Struct(row)));
+        converter(strategy, "scrub.invalid.names").fromConnectData("set", row, new Struct(row));
+
+        assertEquals(List.of(1), registry.versions("set-shop.Row", false));
+        assertEquals("Struct{x1st__C3_A4=d}", read("set", strict.fromConnectData("set", row, new Struct(row))) + "");
+    }
+
+    @Test
+    void logicalTypesOfProtobufAndJsonSchemaGoBothWays() {
+        register("typed-proto", "PROTOBUF", """
+                syntax = "proto3"; import "google/type/date.proto"; import "confluent/meta.proto";
+                import "confluent/type/decimal.proto";
+                message Row { google.type.Date day = 1; confluent.type.Decimal total = 2
+                  [(confluent.field_meta) = { params: [{ key: "scale", value: "8" }] }]; }""");
+        register("typed-json", "JSON", """
+                {"type":"object","properties":{"total":{"connect.index":1,"oneOf":[{"type":"null"},{"type":"number",
+                  "title":"org.apache.kafka.connect.data.Decimal","connect.parameters":{"scale":"8"}}]},
+                 "day":{"type":"integer","title":"org.apache.kafka.connect.data.Date","connect.index":0}}}""");
+        Schema row = SchemaBuilder.struct().field("day", Date.builder().optional().build())
+                .field("total", Decimal.builder(8).optional().build()).build();
+        Struct value = new Struct(row).put("day", new java.util.Date(86_400_000))
+                .put("total", new BigDecimal("12345678901.23456789"));
+        for (String topic : List.of("typed-proto", "typed-json")) {
+            Struct back = read(topic, converter().fromConnectData(topic, row, value));
+
+            assertEquals(row.fields(), back.schema().fields());
+            assertEquals(value.toString(), back.toString());
+        }
+    }
+
+    @Test
+    void anEventOfAUnionIsAStructWithItsNameVersionAndDefaults() {
+        register("events", "AVRO", """
+                [{"type":"record","name":"In","fields":[{"name":"on","type":"boolean"}]},
+                 {"type":"record","name":"Out","fields":[{"name":"on","type":"boolean","default":true}]}]""");
+
+        Struct back = read("events", RecordEncoder.of(registry, "events-value", null).encode("""
+                {"Out":{"on":false}}"""));
+
+        assertEquals(SchemaBuilder.struct().name("Out").version(1)
+                .field("on", SchemaBuilder.bool().defaultValue(true).build()).build(), back.schema());
+        assertEquals(false, back.get("on"));
     }
 
     @Test

@@ -10,6 +10,8 @@ import org.duckdb.DuckDBColumnType;
 enum ColumnType implements SqlType {
     /// Only nulls were seen.
     UNKNOWN("varchar"),
+    /// A nested field that the query names and no record has. It can be compared with anything.
+    MISSING("\"null\""),
     BOOLEAN("boolean", DuckDBColumnType.BOOLEAN, "%s"),
     INTEGER("bigint", DuckDBColumnType.BIGINT, "%s"),
     /// Numbers that round-trip through a double without loss.

@@ -4,18 +4,27 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.cli.sql.FieldUse.Kind;
 import moldau.cli.sql.TopicColumns.Column;
+import moldau.cli.terminal.ScriptRelease;
+import moldau.registry.format.DataType;
 
 /// Chooses the types in which one query sees a topic's fields, and notes what the user has to know about them.
 ///
 /// A struct that is turned into JSON again is not the JSON of the record: its times are in UTC, `30` may be `30.0`, and
 /// missing fields are null. So the parts that a query only prints or gives to JSON operators stay JSON.
 final class ColumnViews {
+    static final String AS_JSON = "In JSON, strings keep their quotes, null is not NULL, and [0] is the first element";
+    /// The most scalar leaves of a struct whose fields all get their types. DuckDB allocates a vector for each.
+    private static final int TYPED_SIZE_MAX = 2_000;
+
     private final SyntaxTree query;
+    private final Typing typing;
     private final List<FieldUse> uses;
     private final ListSubscripts subscripts;
     /// The notes for the user, keyed by the column's SQL name.
@@ -25,7 +34,7 @@ final class ColumnViews {
     ///
     /// @param name its path in SQL syntax
     /// @param isInJson whether the query uses an enclosing value as JSON
-    private record Place(String column, String name, List<FieldUse> uses, boolean isInJson) {
+    private record Place(String column, String name, DataType declared, List<FieldUse> uses, boolean isInJson) {
         boolean hasWhole(Predicate<FieldUse> test) {
             return uses.stream().filter(FieldUse::isWhole).anyMatch(test);
         }
@@ -39,25 +48,42 @@ final class ColumnViews {
             return isInJson || hasWhole(FieldUse::wantsJson);
         }
 
-        Place field(String field) {
-            return new Place(column, name + "." + quoted(field), FieldUse.of(field, inner()), isJson());
+        Place field(String field, String sqlName) {
+            return new Place(column, name + "." + quoted(sqlName), declared.field(field),
+                    FieldUse.of(sqlName, inner()), isJson());
+        }
+
+        /// This place as JSON, apart from the parts that the query names.
+        Place withNamedParts() {
+            return new Place(column, name, declared, uses.stream().filter(each -> !each.isWhole()).toList(), true);
         }
 
         Place element() {
-            return new Place(column, name + "[…]", inner().stream().map(FieldUse::rest).toList(), isJson());
+            return new Place(column, name + "[…]", declared.element(), inner().stream().map(FieldUse::rest).toList(),
+                    isJson());
         }
     }
 
-    ColumnViews(SyntaxTree query, List<FieldUse> uses, ListSubscripts subscripts) {
+    ColumnViews(SyntaxTree query, List<FieldUse> uses, ListSubscripts subscripts, Typing typing) {
+        this.typing = typing;
         this.query = query;
         this.uses = uses;
         this.subscripts = subscripts;
     }
 
+    /// Whether the query has a `*`, or uses a whole row, as in `to_json(orders)`.
+    boolean usesAllColumns() {
+        return query.all().anyMatch(each -> each.is("STAR"))
+                || uses.stream().anyMatch(each -> each.path().getFirst() instanceof FieldUse.Each);
+    }
+
     /// @param name of the column in SQL
-    Column of(Column field, String name) {
-        var place = new Place(name, quoted(name), FieldUse.of(name, uses), false);
-        SqlType type = field.type();
+    Column of(Column field, String name, DataType declared) {
+        var place = new Place(name, quoted(name), declared, FieldUse.of(name, uses), false);
+        SqlType type = unlessSpelled(field.type(), place);
+        if (typing.savesMemory && type.isNested() && !query.mentions(name)) {
+            return new Column(field.name(), ColumnType.JSON, null);
+        }
         // A column that mixes scalars with objects or lists becomes text, so that strings appear without JSON quotes.
         if (type == ColumnType.ANY_JSON) {
             note(place, "is text, because only some of its values are objects or lists; ->> reads those");
@@ -68,8 +94,24 @@ final class ColumnViews {
         return new Column(field.name(), view == ColumnType.ANY_JSON ? ColumnType.JSON : view, null);
     }
 
-    private SqlType view(SqlType type, Place place) {
-        if (staysJson(type, place)) return ColumnType.ANY_JSON;
+    /// A decimal that is spelled as bytes or as an object is a number, unless the query takes it apart, or only prints
+    /// the whole record, which an import can then encode again.
+    private SqlType unlessSpelled(SqlType type, Place place) {
+        DataType.Logical logical = place.declared.logical();
+        boolean isNumber = type instanceof SqlType.Decimal || type == ColumnType.TEXT_AND_NUMBERS;
+        if (!isNumber || logical == null || !logical.isDecimal() || logical.isNumber()) return type;
+        boolean isTakenApart = place.uses.stream().anyMatch(each -> !each.isWhole() || each.isByJsonOperator())
+                || query.all().anyMatch(it -> it.function().equals("from_base64") && it.mentions(place.column));
+        boolean isOnlyPrinted = !query.mentions(place.column) && place.uses.stream().allMatch(FieldUse::wantsJson);
+        boolean isAlwaysSpelled = place.declared.branches().stream().allMatch(DataType.Logical.class::isInstance);
+        return isAlwaysSpelled && (isTakenApart || isOnlyPrinted) ? DeclaredTypes.of(logical.spelled()) : type;
+    }
+
+    private SqlType view(SqlType known, Place place) {
+        SqlType type = unlessSpelled(known, place);
+        // DuckDB reads the numbers of JSON within a struct as doubles.
+        boolean isRoundedAsJson = place.isInJson && place.uses.isEmpty() && hasLongDecimal(type, place.declared);
+        if (staysJson(type, place) && !isRoundedAsJson) return ColumnType.ANY_JSON;
         return switch (type) {
             case ColumnType single -> single(single, place);
             case SqlType.Decimal _ -> type;
@@ -78,8 +120,32 @@ final class ColumnViews {
                 place.uses.forEach(subscripts::note);
                 yield new SqlType.ListOf(view(list.element(), place.element()));
             }
-            case StructType struct -> struct(struct, place);
+            case StructType struct -> struct.size() > TYPED_SIZE_MAX ? wide(struct, place) : struct(struct, place);
         };
+    }
+
+    private static boolean hasLongDecimal(SqlType type, DataType declared) {
+        return switch (type) {
+            case ColumnType _ -> false;
+            case SqlType.Decimal _ -> declared.latest() instanceof DataType.Decimal it
+                    ? it.scale() > 0 && it.precision() > JsonCells.EXACT_DIGITS_MAX
+                    : declared.logical() == null || declared.logical().isNumber();
+            case SqlType.ListOf list -> hasLongDecimal(list.element(), declared.element());
+            case SqlType.MapOf map -> hasLongDecimal(map.element(), declared.element());
+            case StructType struct -> struct.fields().entrySet().stream()
+                    .anyMatch(each -> hasLongDecimal(each.getValue(), declared.field(each.getKey())));
+        };
+    }
+
+    /// Many event types may share one field. Only the parts that the query names then get their types.
+    private SqlType wide(StructType struct, Place place) {
+        Place parts = place.withNamedParts();
+        boolean isJson = parts.uses.stream().allMatch(FieldUse::worksOnJson);
+        if (place.hasWhole(each -> each.kind() == Kind.TYPED)) {
+            note(place, "is JSON" + (isJson ? "" : " apart from the fields that the query names")
+                    + ", because it has more than " + TYPED_SIZE_MAX + " fields");
+        }
+        return isJson ? ColumnType.ANY_JSON : struct(struct, parts);
     }
 
     private static boolean staysJson(SqlType type, Place place) {
@@ -97,15 +163,35 @@ final class ColumnViews {
         }
         var fields = new LinkedHashMap<String, SqlType>();
         struct.members().forEach((field, member) -> {
-            fields.put(field, view(member.type(), place.field(member.name())));
+            fields.put(field, view(member.type(), place.field(field, member.name())));
             if (!member.name().equals(field) && !FieldUse.of(field, place.uses).isEmpty()) {
                 note(place, "has a field " + quoted(field) + ", which in SQL is " + quoted(member.name()));
             }
         });
+        if (!typing.addsMissingFields) return new StructType(fields);
+        var taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        struct.members().values().forEach(each -> taken.add(each.name()));
+        for (FieldUse use : place.uses) {
+            if (!use.isWhole() && use.path().getFirst() instanceof FieldUse.Name(String name) && taken.add(name)) {
+                fields.put(name, missing(place.field(name, name)));
+            }
+        }
         return new StructType(fields);
     }
 
+    private SqlType missing(Place place) {
+        Optional<FieldUse> part = place.uses.stream().filter(each -> !each.isWhole()).findFirst();
+        if (part.isPresent()) {
+            return part.get().path().getFirst() instanceof FieldUse.Name ? struct(StructType.EMPTY, place)
+                    : new SqlType.ListOf(missing(place.element()));
+        }
+        note(place, "is NULL, because none of the records has it");
+        return place.hasWhole(each -> each.kind() == Kind.TYPED) ? ColumnType.MISSING : ColumnType.UNKNOWN;
+    }
+
     private SqlType single(ColumnType known, Place place) {
+        boolean hasParts = place.uses.stream().anyMatch(each -> !each.isWhole());
+        if (known == ColumnType.UNKNOWN && typing.addsMissingFields && hasParts) return missing(place);
         // DuckDB has few functions for nanoseconds.
         ColumnType type = known == ColumnType.NANO_TIME && !query.onlyShows(place.column) ? ColumnType.CUT_TIME : known;
         switch (type) {
@@ -116,9 +202,10 @@ final class ColumnViews {
                     noteMixed(place, "numbers of up to " + SqlType.Decimal.DIGITS_MAX + " digits", "double");
             case TEXT_AND_TIMES -> noteMixed(place, "times", "timestamptz");
             case JSON, ANY_JSON -> {
-                if (place.uses.stream().anyMatch(each -> each.kind() == Kind.TYPED)) {
+                if (typing.release != ScriptRelease.UP_TO_0_5 && place.uses.stream()
+                        .anyMatch(each -> each.isWhole() ? each.kind() == Kind.TYPED : !each.worksOnJson())) {
                     note(place, "is JSON, because its values have no one shape; cast a number in it before you compare"
-                            + " it, as in x::double > 4");
+                            + " it, as in x::double > 4. " + AS_JSON);
                 }
             }
             default -> { }

@@ -10,7 +10,7 @@ import moldau.registry.format.DataType;
 final class DeclaredTypes {
     private final Set<DataType> enclosing = new HashSet<>();
     /// Limits the size of the result. Nested record types that each use the next one twice would expand exponentially.
-    private int partsLeft = 2 * TypeWidening.STRUCT_SIZE_MAX;
+    private int partsLeft = TypeWidening.STRUCT_SIZE_MAX;
 
     private DeclaredTypes() {}
 
@@ -22,8 +22,12 @@ final class DeclaredTypes {
         if (depth >= TypeWidening.DEPTH_MAX || partsLeft-- <= 0) return ColumnType.UNKNOWN;
         return switch (declared) {
             case DataType.Simple simple -> simple(simple);
-            case DataType.Decimal(int _, int scale) -> scale > SqlType.Decimal.DIGITS_MAX ? ColumnType.TEXT_AND_NUMBERS
-                    : new SqlType.Decimal(scale, ColumnType.TEXT_AND_NUMBERS);
+            case DataType.Decimal(int _, int scale) -> decimal(scale);
+            case DataType.Logical logical -> {
+                if (!logical.isDecimal()) yield convert(logical.spelled(), depth);
+                boolean isByValues = logical.scale() == null || logical.scale() > SqlType.Decimal.DIGITS_MAX;
+                yield decimal(isByValues ? 0 : logical.scale());
+            }
             case DataType.Time time -> switch (time.kind()) {
                 case INSTANT -> ColumnType.TIME;
                 case LOCAL_DATE_TIME -> ColumnType.LOCAL_TIME;
@@ -31,10 +35,15 @@ final class DeclaredTypes {
             };
             case DataType.ListOf list -> new SqlType.ListOf(convert(list.element(), depth + 1));
             case DataType.MapOf map -> new SqlType.MapOf(convert(map.element(), depth + 1));
-            case DataType.OneOf union ->
-                    TypeWidening.union(union.branches().stream().map(each -> convert(each, depth)).toList());
+            case DataType.OneOf _, DataType.Evolved _ ->
+                    TypeWidening.union(declared.branches().stream().map(each -> convert(each, depth)).toList());
             case DataType.Fields record -> struct(record, depth + 1);
         };
+    }
+
+    private static SqlType decimal(int scale) {
+        return scale > SqlType.Decimal.DIGITS_MAX ? ColumnType.TEXT_AND_NUMBERS
+                : new SqlType.Decimal(Math.max(0, scale), ColumnType.TEXT_AND_NUMBERS);
     }
 
     /// Numbers of 32 bits get the wider types, so that a product of two does not overflow.

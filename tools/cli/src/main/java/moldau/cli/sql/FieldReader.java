@@ -24,6 +24,8 @@ final class FieldReader {
     private final Set<String> expected;
     private final Set<String> wantedInAnyCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final FieldScanner scanner;
+    /// In such a column, only the schema tells a text from a decimal in Base64.
+    private final boolean hasMixedColumn;
 
     /// @param known is told of each value that does not fit its column, and of each field that is not expected
     FieldReader(TopicColumns known, List<Column> wanted, Set<String> expected) {
@@ -34,6 +36,7 @@ final class FieldReader {
             if (wanted.get(i).own() == null) positions.put(wanted.get(i).name(), i);
         }
         wantedInAnyCase.addAll(positions.keySet());
+        hasMixedColumn = wanted.stream().anyMatch(each -> each.type() == ColumnType.TEXT_AND_NUMBERS);
         scanner = new FieldScanner(wanted, positions, expected == null, this::needsColumn);
     }
 
@@ -50,7 +53,8 @@ final class FieldReader {
     /// @param declared by the record's schema
     /// @return false if the bytes are not a JSON object; all cells are then null
     boolean read(byte[] json, int from, int length, DataType declared, Object[] cells) {
-        return scan(json, from, length, cells) || parse(json, from, length, declared, cells);
+        boolean mayScan = declared == DataType.Simple.ANY || !hasMixedColumn;
+        return mayScan && scan(json, from, length, cells) || parse(json, from, length, declared, cells);
     }
 
     /// @return false if the record needs [#parse]; all cells are then null

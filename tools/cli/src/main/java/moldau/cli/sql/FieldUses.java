@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +20,7 @@ final class FieldUses {
     private static final FieldUse TYPED = FieldUse.whole(Kind.TYPED);
     private static final FieldUse PASSED = FieldUse.whole(Kind.PASSED);
     /// Matches the aggregate and window functions that return one of their first argument's values unchanged.
-    private static final Pattern CHOOSING =
+    static final Pattern CHOOSING =
             Pattern.compile("(first|last|any|nth)(_value)?|arbitrary|lag|lead|arg_?(max|min)(_null)?|(max|min)_by");
     private static final Pattern ON_TEXT = Pattern.compile(
             "!?~~[*~]?|regexp_\\w+|lower|upper|md5|sha\\d+|strlen|strpos|instr|substr(ing)?|left|replace|string_agg");
@@ -210,8 +209,8 @@ final class FieldUses {
     }
 
     private void function(SyntaxTree call, FieldUse ofResult) {
-        String name = call.text("function_name").toLowerCase(Locale.ROOT);
-        List<SyntaxTree> arguments = call.list("arguments").stream().map(each -> each.child("expression")).toList();
+        String name = call.function();
+        List<SyntaxTree> arguments = call.arguments();
         FieldUse ofFirst = CHOOSING.matcher(name).matches() ? ofResult : name.equals("count") ? PASSED
                 : ON_TEXT.matcher(name).matches() ? FieldUse.whole(Kind.TEXT) : TYPED;
         if (Boolean.TRUE.equals(call.parts().get("distinct"))) ofFirst = TYPED;

@@ -9,6 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import moldau.registry.format.DataType;
 import moldau.registry.json.PlainJson;
@@ -16,6 +17,7 @@ import moldau.registry.record.TimeText;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
@@ -25,7 +27,7 @@ final class JsonCells {
     static final JsonFactory JSON = JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
 
     /// A decimal number with at most this many digits round-trips through a double.
-    private static final int EXACT_DIGITS_MAX = 15;
+    static final int EXACT_DIGITS_MAX = 15;
     /// Protobuf's JSON puts 64-bit numbers in quotes.
     private static final Pattern QUOTED_INTEGER = Pattern.compile("-?\\d{1,20}");
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
@@ -36,6 +38,9 @@ final class JsonCells {
     /// @param declared by the record's own schema
     /// @return null if the value does not fit
     static Object of(JsonParser parser, SqlType type, DataType declared) {
+        if (takesDecimals(type) && isSpelledDecimal(parser, declared)) {
+            return asDecimal(parser, declared, (number, exact) -> of(number, type, exact));
+        }
         Object cell;
         if (parser.currentToken().isStructStart()) {
             var text = new StringWriter();
@@ -50,6 +55,36 @@ final class JsonCells {
         return cell instanceof String text ? text.getBytes(StandardCharsets.UTF_8) : cell;
     }
 
+    private static boolean takesDecimals(SqlType type) {
+        return type instanceof SqlType.Decimal || type == ColumnType.ROUNDED_REAL
+                || type == ColumnType.TEXT_AND_NUMBERS;
+    }
+
+    /// Whether the current value is a decimal that its schema may spell as bytes or as an object.
+    static boolean isSpelledDecimal(JsonParser parser, DataType declared) {
+        return declared.logical() instanceof DataType.Logical logical && logical.isDecimal()
+                && parser.currentToken() != JsonToken.VALUE_NULL;
+    }
+
+    /// Reads such a value, and gives `reader` the number in its place. A value that is no number becomes a text.
+    static <T> T asDecimal(JsonParser parser, DataType declared, BiFunction<JsonParser, DataType, T> reader) {
+        Object value = PlainJson.value(parser);
+        String json = declared.logical().meaningOf(value) instanceof BigDecimal exact ? digits(exact)
+                : PlainJson.write(PlainJson.write(value));
+        if (json.charAt(0) != '"' && json.length() >= JSON.streamReadConstraints().getMaxNumberLength()) {
+            json = PlainJson.write(json);
+        }
+        try (JsonParser number = JSON.createParser(ObjectReadContext.empty(), json)) {
+            number.nextToken();
+            return reader.apply(number, new DataType.Decimal(SqlType.Decimal.DIGITS_MAX, 0));
+        }
+    }
+
+    /// Debezium gives PostgreSQL's negative scales as ones near 2,048, and fills the values up with zeros.
+    private static String digits(BigDecimal number) {
+        return (number.scale() > SqlType.Decimal.DIGITS_MAX ? number.stripTrailingZeros() : number).toPlainString();
+    }
+
     /// As [#of], for a value that is no object or list. A text is returned as a `String`.
     static Object single(JsonParser parser, SqlType type, DataType declared) {
         JsonToken token = parser.currentToken();
@@ -60,7 +95,7 @@ final class JsonCells {
         }
         if (!(type instanceof ColumnType single)) return null;
         return switch (single) {
-            case UNKNOWN, UUID, JSON -> null;
+            case UNKNOWN, MISSING, UUID, JSON -> null;
             case BOOLEAN -> token.isBoolean() ? token == JsonToken.VALUE_TRUE : null;
             case INTEGER -> token != JsonToken.VALUE_NUMBER_FLOAT && isNumber(parser, declared) ? integer(text) : null;
             case REAL -> isNumber(parser, declared) ? real(text) : null;
@@ -74,7 +109,8 @@ final class JsonCells {
     }
 
     private static boolean isText(DataType declared) {
-        return declared.branches().contains(DataType.Simple.TEXT);
+        for (DataType each : declared.branches()) if (each.spelled() == DataType.Simple.TEXT) return true;
+        return false;
     }
 
     /// Whether the current value is a number. A quoted number counts only if the schema declares a numeric type.
@@ -135,6 +171,9 @@ final class JsonCells {
     }
 
     private static boolean copySingle(JsonParser in, SqlType type, DataType declared, JsonGenerator out) {
+        if (takesDecimals(type) && isSpelledDecimal(in, declared)) {
+            return asDecimal(in, declared, (number, exact) -> copySingle(number, type, exact, out));
+        }
         Object cell = in.currentToken().isStructStart() ? null : single(in, type, declared);
         if (cell instanceof Long count && type != ColumnType.INTEGER) {
             cell = Instant.EPOCH.plus(count, type == ColumnType.NANO_TIME ? ChronoUnit.NANOS : ChronoUnit.MICROS);

@@ -6,14 +6,20 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import moldau.cli.terminal.ScriptRelease;
 
 /// Tracks a query's list subscripts. DuckDB indexes lists from 1 and JSON arrays from 0, and in release 0.5.0 lists
 /// were JSON. A query counts as zero-based if it uses `[0]`, which is always null in a list, or passes an element to a
-/// JSON operator. Its constant subscripts are then incremented.
+/// JSON operator. Its constant subscripts are then incremented. A script for a later release gets no guess.
 final class ListSubscripts {
     private final Set<SyntaxTree> constants = new HashSet<>();
+    private final boolean guesses;
     private boolean countsFromZero;
     private boolean hasComputed;
+
+    ListSubscripts(ScriptRelease release) {
+        this.guesses = release != ScriptRelease.LATER;
+    }
 
     /// Records the subscript, if this use of a list has one.
     void note(FieldUse use) {
@@ -23,23 +29,20 @@ final class ListSubscripts {
         // Negative subscripts count from the end in both lists and JSON, so they need no adjustment.
         if (index == null || index < 0) return;
         constants.add(subscript);
-        countsFromZero |= index == 0 || use.isByJsonOperator();
+        countsFromZero |= guesses && (index == 0 || use.isByJsonOperator());
     }
 
-    /// Returns the SQL to run, with zero-based subscripts converted to DuckDB's one-based ones.
-    String adjusted(LockedDatabase database, SyntaxTree query, String sql) throws SQLException {
-        if (!countsFromZero) return sql;
+    /// Returns the query with zero-based subscripts converted to DuckDB's one-based ones.
+    SyntaxTree adjusted(LockedDatabase database, SyntaxTree query) throws SQLException {
+        if (!countsFromZero) return query;
         // A column without an alias is named after its expression, as the user wrote it.
-        var names = new HashMap<SyntaxTree, String>();
+        var named = new HashMap<SyntaxTree, SyntaxTree>();
         for (SyntaxTree each : query.child("node").list("select_list")) {
-            if (!each.text("alias").isEmpty() || each.is("STAR") || each.all().noneMatch(constants::contains)) continue;
-            names.put(each, each.asQuery(database).substring("SELECT ".length()));
+            if (each.is("STAR") || each.all().noneMatch(constants::contains)) continue;
+            named.put(each, each.with("alias", each.heading(database)));
         }
-        return query.changed(node -> {
-            if (names.containsKey(node)) return Map.of("alias", names.get(node));
-            if (!constants.contains(node)) return Map.of();
-            return Map.of("literal", Map.of("kind", "INTEGER", "text", Integer.toString(node.integer() + 1)));
-        }).asStatement(database);
+        return query.replaced(node -> named.getOrDefault(node, node)).replaced(node -> !constants.contains(node) ? node
+                : node.with("literal", Map.of("kind", "INTEGER", "text", Integer.toString(node.integer() + 1))));
     }
 
     /// Returns a note on whether subscripts start at 0 or 1; empty if the query has no subscript that this affects.

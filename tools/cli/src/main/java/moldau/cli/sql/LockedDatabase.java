@@ -115,11 +115,15 @@ final class LockedDatabase implements AutoCloseable {
         return Failure.of(Exit.FAILED, "M-2081 QUERY_FAILED", message);
     }
 
+    static boolean isOutOfMemory(SQLException e) {
+        return OUT_OF_MEMORY.matcher(e.getMessage()).find();
+    }
+
     /// DuckDB's message, without its excerpt of the statement into which the query was wrapped.
     Failure explained(SQLException e) {
         // Replace DuckDB's out-of-memory message, which suggests settings that are locked. It reports a Java
         // OutOfMemoryError only as text.
-        if (OUT_OF_MEMORY.matcher(e.getMessage()).find()) return memory.exhausted();
+        if (isOutOfMemory(e)) return memory.exhausted();
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))
                 .collect(Collectors.joining("\n  ")));

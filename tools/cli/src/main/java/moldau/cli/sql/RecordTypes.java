@@ -1,10 +1,16 @@
 package moldau.cli.sql;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.registry.format.DataType;
+import moldau.registry.format.NamedRecord;
 import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.SchemaType;
+import moldau.registry.format.TypeNames;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.Decoded;
 import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
 
@@ -18,33 +24,72 @@ final class RecordTypes {
     /// @param message of Protobuf; null for other formats
     private record Source(ParsedSchema writer, ParsedSchema reader, String message) {}
 
+    /// A value as the columns read it.
+    record Typed(String json, DataType type) {}
+
+    private record Known(DataType type, TypeNames names) {}
+
     final LatestSchemas latest;
     private final String topic;
     private final TopicColumns columns;
-    private final Map<Source, DataType> types = new ConcurrentHashMap<>();
+    private final Map<Source, Known> types = new ConcurrentHashMap<>();
+    private final boolean namesAllTypes;
+    /// The topic's types of outermost records and messages, by their names.
+    private final Map<String, DataType.Fields> records = new HashMap<>();
+    private volatile boolean hasAlikeRecords;
+    private DataType allLatest = DataType.Simple.ANY;
+    private DataType allWritten = DataType.Simple.ANY;
 
-    RecordTypes(String topic, TopicColumns columns, LatestSchemas latest) {
+    /// @param namesAllTypes whether the query asks for [TypeNames#FIELD]
+    RecordTypes(String topic, TopicColumns columns, LatestSchemas latest, boolean namesAllTypes) {
         this.topic = topic;
         this.columns = columns;
         this.latest = latest;
+        this.namesAllTypes = namesAllTypes;
     }
 
-    /// The type of the value that a decoder has just read.
-    DataType ofLast(RecordDecoder decoder) {
-        if (decoder.lastSchema() == null) return DataType.Simple.ANY;
+    /// @param value that the decoder has just read
+    Typed of(Decoded.Text value, RecordDecoder decoder) {
+        if (decoder.lastSchema() == null) return new Typed(value.searched(), DataType.Simple.ANY);
         if (types.size() > KEPT_MAX) types.clear();
         var source = new Source(decoder.lastSchema(), decoder.lastReaderSchema(), decoder.lastMessage());
-        return types.computeIfAbsent(source, this::declare);
+        Known known = types.computeIfAbsent(source, _ -> declare(source, value));
+        boolean namesWhole = namesAllTypes || hasAlikeRecords;
+        return new Typed(value.isStructure() && (namesWhole || known.names.occurs())
+                ? PlainJson.write(known.names.addedTo(value.forFields().tree(), namesWhole))
+                : value.forFields().searched(), known.type);
     }
 
-    private DataType declare(Source source) {
+    private synchronized Known declare(Source source, Decoded.Text first) {
         DataType written = source.writer.type(source.message);
         DataType wanted = ofLatest(source.message);
         columns.declare(wanted);
-        // A field that a later version has renamed gets no column under its former name.
-        if (source.reader != null) return DataType.oneOf(List.of(wanted, written));
-        columns.declare(written);
-        return written;
+        // A field that an alias of Avro has renamed gets no column under its former name.
+        if (source.reader == null || !first.format().equals(SchemaType.AVRO.name())) columns.declare(written);
+        if (allWritten.branches().size() < KEPT_MAX) {
+            allLatest = DataType.oneOf(List.of(allLatest, wanted));
+            allWritten = DataType.oneOf(List.of(allWritten, written));
+        }
+        DataType type = source.reader == null ? written : DataType.Evolved.of(wanted, written);
+        // The latest schema may be that of another event type.
+        boolean keepsName = first.forFields().tree() instanceof NamedRecord record
+                && written instanceof DataType.Fields own && own.name().equals(record.name());
+        for (DataType.Fields each : TypeNames.recordsOf(keepsName ? written : type)) {
+            if (records.size() == KEPT_MAX || records.putIfAbsent(each.name(), each) != null) continue;
+            hasAlikeRecords |= records.values().stream().anyMatch(other -> TypeNames.areAlike(List.of(each, other)));
+        }
+        return new Known(type, new TypeNames(type, namesAllTypes));
+    }
+
+    /// Gives the topic's schema to records that name none.
+    synchronized void assume(DataType registered) {
+        allLatest = registered;
+        columns.startOver(registered);
+    }
+
+    /// What the schemas that were seen so far declare together.
+    synchronized DataType declared() {
+        return columns.nestsJson ? DataType.Simple.ANY : DataType.Evolved.of(allLatest, allWritten);
     }
 
     /// Returns the type that the topic's latest schema declares.

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -15,7 +16,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.StringJoiner;
 import moldau.base.Printable;
@@ -34,12 +37,8 @@ final class ResultWriter {
     private static final int TABLE_ROWS = 1_000;
     private static final int TABLE_CHARS = 2 << 20;
     private static final int PAGE_BYTES = 16 << 20;
-    /// DuckDB's own size of a row group in a Parquet file.
-    private static final int GROUP_ROWS_MAX = 122_880;
-    /// How many copies of a Parquet row group to budget for. A thread holds several forms of it, and cannot spill them.
-    private static final int GROUP_COPIES = 8;
-    private static final String AS_JSON =
-            "select to_json(" + TopicQuery.RESULT + ")::varchar from " + TopicQuery.RESULT;
+    /// Finds JSON that may have a number with more digits than a double.
+    private static final String LONG_NUMBER = "'[0-9.]{" + (JsonCells.EXACT_DIGITS_MAX + 2) + "}'";
 
     @FunctionalInterface
     private interface RowTaker {
@@ -49,7 +48,6 @@ final class ResultWriter {
 
     private final LockedDatabase database;
     private final long pageRows;
-    private final int groupRows;
     private final boolean nestsAsJson;
 
     /// @param rowBytes about how large the result's rows are
@@ -58,8 +56,6 @@ final class ResultWriter {
         this.nestsAsJson = nestsAsJson;
         this.database = database;
         this.pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
-        this.groupRows = Math.clamp(database.bytesPerThread() / GROUP_COPIES / Math.max(1, rowBytes),
-                SliceReader.ROWS_MAX, GROUP_ROWS_MAX);
     }
 
     /// Writes the result to `file`, or to the stream `otherwise` if `file` is null.
@@ -78,28 +74,74 @@ final class ResultWriter {
     /// A part of the result would look like all of it, so a file that cannot be completed is deleted.
     private void write(String format, Path file) throws SQLException, IOException {
         OutputStream opened = Files.newOutputStream(file);
-        try (var out = new BufferedOutputStream(opened)) {
-            write(format, out);
-        } catch (SQLException | IOException e) {
-            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) Files.delete(file);
-            throw e;
+        var onSignal = new Thread(() -> deleteIncomplete(file), "sql-result-cleaner");
+        boolean isComplete = false;
+        try {
+            try (var out = new BufferedOutputStream(opened)) {
+                Runtime.getRuntime().addShutdownHook(onSignal);
+                write(format, out);
+            }
+            isComplete = true;
+        } finally {
+            if (!isComplete) deleteIncomplete(file);
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        }
+    }
+
+    private static void deleteIncomplete(Path file) {
+        try {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) Files.deleteIfExists(file);
+        } catch (IOException e) {
+            throw LockedDatabase.failure(file + " is incomplete, and cannot be deleted: " + e);
         }
     }
 
     private void write(String format, OutputStream out) throws SQLException, IOException {
         switch (format) {
-            case "parquet" -> parquet(out);
-            case "json" -> eachRow(AS_JSON, row -> println(out, row[0]));
+            case "parquet" -> Files.copy(ParquetResult.file(database), out);
+            case "json" -> json(out);
             case "csv" -> csv(out);
             default -> table(out);
         }
     }
 
-    private void parquet(OutputStream out) throws SQLException, IOException {
-        Path file = database.directory().resolve("result.parquet");
-        database.execute("copy " + TopicQuery.RESULT + " to " + LockedDatabase.literal(file.toString())
-                + " (format parquet, row_group_size " + groupRows + ")");
-        Files.copy(file, out);
+    /// DuckDB parses a column of JSON again and rounds its numbers to doubles, so such a column is put back.
+    private void json(OutputStream out) throws SQLException, IOException {
+        List<String> columns = headings().stream().filter(each -> each.type.equals("JSON")).map(Heading::name).toList();
+        var cells = new StringJoiner(", ", "select ", " from " + TopicQuery.RESULT);
+        cells.add("to_json(" + TopicQuery.RESULT + ")::varchar");
+        for (String each : columns) {
+            String text = LockedDatabase.identifier(each) + "::varchar";
+            cells.add("if(regexp_matches(" + text + ", " + LONG_NUMBER + "), " + text + ", null)");
+        }
+        eachRow(cells.toString(), row -> {
+            String line = row[0];
+            for (int i = 1; i < row.length; i++) if (row[i] != null) line = withExact(line, columns.get(i - 1), row[i]);
+            println(out, line);
+        });
+    }
+
+    private static String withExact(String row, String column, String json) {
+        try {
+            Object exact = PlainJson.read(json);
+            if (!isRounded(exact)) return row;
+            var cells = new LinkedHashMap<Object, Object>((Map<?, ?>) PlainJson.read(row));
+            cells.put(column, exact);
+            return PlainJson.write(cells);
+        } catch (IllegalArgumentException _) {
+            // DuckDB's JSON may have a bare NaN.
+            return row;
+        }
+    }
+
+    private static boolean isRounded(Object json) {
+        return switch (json) {
+            case BigDecimal number -> number.scale() > 0 && (Double.isInfinite(number.doubleValue())
+                    || BigDecimal.valueOf(number.doubleValue()).compareTo(number) != 0);
+            case Map<?, ?> object -> object.values().stream().anyMatch(ResultWriter::isRounded);
+            case List<?> list -> list.stream().anyMatch(ResultWriter::isRounded);
+            case null, default -> false;
+        };
     }
 
     /// Iterates over the result. DuckDB returns 2,048 rows at once regardless of their size and its memory limit. So

@@ -130,8 +130,9 @@ final class RowMaker {
     }
 
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
-        byte[] json = utf8(decoded.forFields().searched());
-        return fields.read(json, 0, json.length, types.ofLast(decoder), cells);
+        RecordTypes.Typed value = types.of(decoded, decoder);
+        byte[] json = utf8(value.json());
+        return fields.read(json, 0, json.length, value.type(), cells);
     }
 
     /// Fails the query if a schema lookup has failed, because the result would miss records. Denied lookups are

@@ -10,6 +10,7 @@ import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau sql QUERY`. This class names nothing of DuckDB, so that its help works where DuckDB is not installed.
@@ -37,12 +38,13 @@ public final class SqlCommand {
         }
         QueryMemory memory = QueryMemory.of(given, terminal.err());
         ReadAsOptions choices = ReadAsOptions.of(given);
+        ScriptRelease release = ScriptRelease.of(terminal.environment());
         requireDuckDb();
         return Session.run(terminal, given, null, cluster -> {
             var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster), choices);
             try (var database = new LockedDatabase(memory)) {
-                var query = new TopicQuery(database, source, given.words().getFirst(),
-                        format.equals("parquet") ? FieldUse.Kind.TYPED : FieldUse.Kind.TEXT);
+                var query = new TopicQuery(database, source, given.words().getFirst(), format.equals("parquet"),
+                        release);
                 query.run();
                 new ResultWriter(database, query.rowBytes(), query.hasNestedFields())
                         .write(format, file, terminal.out());

@@ -4,8 +4,9 @@ import java.sql.SQLException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.registry.json.PlainJson;
@@ -23,6 +24,20 @@ record SyntaxTree(Map<?, ?> parts) {
         List<SyntaxTree> statements = all.list("statements");
         if (statements.size() != 1) throw LockedDatabase.failure("give exactly one SELECT, DESCRIBE or SUMMARIZE");
         return statements.getFirst();
+    }
+
+    /// Parses an expression, and puts the values in the places of `$1`, `$2` and so on.
+    static SyntaxTree expression(LockedDatabase database, String template, List<SyntaxTree> values)
+            throws SQLException {
+        // Without its location, no node of the template equals one of the user's query.
+        return parse(database, "select " + template).child("node").list("select_list").getFirst()
+                .replaced(node -> node.text("class").equals("PARAMETER")
+                        ? values.get(Integer.parseInt(node.text("identifier")) - 1).with("alias", "")
+                        : node.with("query_location", null));
+    }
+
+    static SyntaxTree column(List<String> names) {
+        return new SyntaxTree(Map.of("class", "COLUMN_REF", "type", "COLUMN_REF", "column_names", names));
     }
 
     String text(String name) {
@@ -56,19 +71,57 @@ record SyntaxTree(Map<?, ?> parts) {
         return string() == null && text.matches("-?\\d{1,9}") ? Integer.valueOf(text) : null;
     }
 
-    /// A copy of this tree.
-    ///
-    /// @param changes gives the parts that a node is to have in place of its own
-    SyntaxTree changed(Function<SyntaxTree, Map<String, ?>> changes) {
+    boolean has(String flag) {
+        return Boolean.TRUE.equals(parts.get(flag));
+    }
+
+    /// The name of the function that this node calls, in lower case; empty if it is no call.
+    String function() {
+        return text("function_name").toLowerCase(Locale.ROOT);
+    }
+
+    List<SyntaxTree> arguments() {
+        return list("arguments").stream().map(each -> each.child("expression")).toList();
+    }
+
+    SyntaxTree withCall(String function, List<SyntaxTree> arguments) {
+        return with("function_name", function).with("qualified_name", Map.of("path", List.of(function)))
+                .with("arguments", arguments.stream().map(each -> Map.of("expression", each.parts)).toList());
+    }
+
+    /// What a comparison compares.
+    List<SyntaxTree> operands() {
+        return parts.containsKey("children") ? list("children") : operandNames().stream().map(this::child).toList();
+    }
+
+    private List<String> operandNames() {
+        return parts.containsKey("input") ? List.of("input", "lower", "upper") : List.of("left", "right");
+    }
+
+    SyntaxTree withOperands(List<SyntaxTree> operands) {
+        if (parts.containsKey("children")) return with("children", operands.stream().map(SyntaxTree::parts).toList());
+        SyntaxTree copy = this;
+        for (int i = 0; i < operands.size(); i++) copy = copy.with(operandNames().get(i), operands.get(i).parts);
+        return copy;
+    }
+
+    /// A copy of this node with another part, or without it if that is null.
+    SyntaxTree with(String name, Object part) {
         var copy = new LinkedHashMap<Object, Object>(parts);
-        copy.replaceAll((_, part) -> changed(part, changes));
-        copy.putAll(changes.apply(this));
+        copy.compute(name, (_, _) -> part);
         return new SyntaxTree(copy);
     }
 
-    private static Object changed(Object part, Function<SyntaxTree, Map<String, ?>> changes) {
-        if (part instanceof List<?> list) return list.stream().map(each -> changed(each, changes)).toList();
-        return part instanceof Map<?, ?> map ? new SyntaxTree(map).changed(changes).parts : part;
+    /// A copy of this tree in which each node is replaced, after the nodes below it.
+    SyntaxTree replaced(UnaryOperator<SyntaxTree> replacement) {
+        var copy = new LinkedHashMap<Object, Object>(parts);
+        copy.replaceAll((_, part) -> replaced(part, replacement));
+        return replacement.apply(new SyntaxTree(copy));
+    }
+
+    private static Object replaced(Object part, UnaryOperator<SyntaxTree> replacement) {
+        if (part instanceof List<?> list) return list.stream().map(each -> replaced(each, replacement)).toList();
+        return part instanceof Map<?, ?> map ? new SyntaxTree(map).replaced(replacement).parts : part;
     }
 
     /// This node and all nodes below it.
@@ -105,6 +158,17 @@ record SyntaxTree(Map<?, ?> parts) {
     /// Strips the trailing underscores that are appended to a column's name to make it unique.
     private static String bare(String name) {
         return name.replaceFirst("_+$", "");
+    }
+
+    /// The name of the column that selects this computed expression.
+    String heading(LockedDatabase database) throws SQLException {
+        return text("alias").isEmpty() ? asQuery(database).substring("SELECT ".length()) : text("alias");
+    }
+
+    /// A query that selects all columns of this one.
+    SyntaxTree asSubquery(LockedDatabase database) throws SQLException {
+        SyntaxTree outer = parse(database, "from (select 1)").child("node");
+        return outer.with("from_table", outer.child("from_table").with("subquery", Map.of("node", parts)).parts);
     }
 
     /// The text of a query that selects this expression.

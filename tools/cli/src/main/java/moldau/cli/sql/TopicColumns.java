@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
 import moldau.registry.record.CsvColumns;
 import tools.jackson.core.JsonParser;
@@ -41,25 +42,28 @@ final class TopicColumns {
     private final Map<String, SqlType> declared = new HashMap<>();
     private final Map<Own, ColumnType> chosen;
     private final Set<String> inferred;
+    final boolean nestsJson;
     private boolean hasWidened;
     private boolean isCut;
 
     TopicColumns() {
-        this(Own.KEY.type, Own.VALUE.type, Set.of());
+        this(Own.KEY.type, Own.VALUE.type, Set.of(), ScriptRelease.LATER);
     }
 
     /// @param key the type of the column `_key`
     /// @param value the type of the column `_value`
     /// @param inferred the fields whose types come from their values, whatever a schema says
-    TopicColumns(ColumnType key, ColumnType value, Set<String> inferred) {
+    TopicColumns(ColumnType key, ColumnType value, Set<String> inferred, ScriptRelease release) {
+        this.nestsJson = release == ScriptRelease.UP_TO_0_5;
         this.inferred = inferred;
         chosen = Map.of(Own.KEY, key, Own.VALUE, value);
     }
 
     /// Gives each field of a schema a column, whether or not a record has it.
     synchronized void declare(DataType value) {
+        if (nestsJson) return;
         for (DataType branch : value.branches()) {
-            if (!(branch instanceof DataType.Fields record)) continue;
+            if (!(branch.spelled() instanceof DataType.Fields record)) continue;
             for (String name : record.types().keySet()) {
                 if (!makeRoomFor(name)) continue;
                 SqlType type = DeclaredTypes.of(declaredType(record, name));
@@ -77,14 +81,24 @@ final class TopicColumns {
 
     /// Returns a field's type in the record's schema, or `ANY` if its type is to be inferred from the values.
     DataType declaredType(DataType record, String field) {
+        if (nestsJson) return onlyNumbers(record.field(field));
         return inferred.contains(field) ? DataType.Simple.ANY : record.field(field);
+    }
+
+    /// What JSON cannot show: that digits in quotes are a number, or that a number is exact.
+    private static DataType onlyNumbers(DataType type) {
+        if (!type.branches().stream().allMatch(DataType::isNumber)) return DataType.Simple.ANY;
+        boolean isDecimal = type.latest() instanceof DataType.Decimal it && it != DataType.Decimal.UNSIGNED_64;
+        return isDecimal ? type : DataType.Simple.INT64;
     }
 
     /// Adds a column for a new field, or widens its type so that this value fits.
     ///
     /// @param value a parser positioned at the start of the value
     synchronized void widen(String field, JsonParser value, DataType itsType) {
-        if (makeRoomFor(field)) put(field, TypeWidening.toHold(fields.get(field), value, itsType));
+        if (!makeRoomFor(field)) return;
+        put(field, nestsJson ? TypeWidening.toHoldAsJson(fields.get(field), value, itsType)
+                : TypeWidening.toHold(fields.get(field), value, itsType));
     }
 
     private boolean makeRoomFor(String field) {
@@ -117,6 +131,23 @@ final class TopicColumns {
         for (Own each : Own.values()) columns.add(new Column(each.column, chosen.getOrDefault(each, each.type), each));
         fields.forEach((name, type) -> columns.add(new Column(name, type, null)));
         return columns;
+    }
+
+    /// @param path as in [Origin]
+    synchronized SqlType typeAt(List<String> path) {
+        return typeAt(new StructType(fields), path);
+    }
+
+    private static SqlType typeAt(SqlType type, List<String> path) {
+        if (path.isEmpty()) return type;
+        return typeAt(switch (type) {
+            case StructType struct -> path.getFirst().equals(Origin.ELEMENT)
+                    ? TypeWidening.union(struct.fields().values())
+                    : struct.fields().getOrDefault(path.getFirst(), ColumnType.UNKNOWN);
+            case SqlType.ListOf list -> list.element();
+            case SqlType.MapOf map -> map.element();
+            default -> ColumnType.UNKNOWN;
+        }, path.subList(1, path.size()));
     }
 
     synchronized boolean has(String field) {

@@ -2,19 +2,21 @@ package moldau.cli.sql;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Spelling;
+import moldau.registry.format.TypeNames;
 
 /// Runs one query over the topics that it names, and repeats it until no record has required a wider column type. The
 /// result is stored in a table, so that a failing query prints nothing.
@@ -24,45 +26,51 @@ final class TopicQuery {
     private static final int RUNS_MAX = 7;
     private static final String UNKNOWN_COLUMN = "Referenced column";
     /// What DuckDB says about a nested field that the sample lacks, or that has only nulls there and so is text.
-    private static final Pattern MISSING_PART = Pattern.compile("Could not find key|Cannot extract field|VARCHAR");
+    private static final Pattern MISSING_FIELD = Pattern.compile("Could not find key|Cannot extract field");
+    private static final Pattern MISSING_PART = Pattern.compile(MISSING_FIELD + "|VARCHAR");
 
     private final LockedDatabase database;
     private final TopicSource source;
     private final String sql;
     private final Map<TopicTable, TopicScan> scans = new LinkedHashMap<>();
-    private final FieldUse.Kind ofResult;
-    /// By topic, the fields that a schema declares as text, and that the query needs as times or numbers.
-    private final Map<String, Set<String>> inferred = new HashMap<>();
-    /// The topics whose fields are inferred from a full scan, because the sample may lack a field that the query uses.
-    private final Set<String> surveyed = new HashSet<>();
+    private final boolean isForParquet;
+    private final Typing typing;
+    /// Why the query could not run with its usual meaning; null as long as it can.
+    private Failure refusal;
+    private boolean hasRewrittenTimes;
+    private TimeRewriting times;
     private SyntaxTree query;
     private List<FieldUse> uses;
     private ListSubscripts subscripts;
     private int functionCount;
 
-    /// @param ofResult whether the result is written with its types or as text
-    TopicQuery(LockedDatabase database, TopicSource source, String sql, FieldUse.Kind ofResult) {
+    /// @param isForParquet whether the result goes into a [ParquetResult] with its types, or is printed as text
+    TopicQuery(LockedDatabase database, TopicSource source, String sql, boolean isForParquet, ScriptRelease release) {
         this.database = database;
         this.source = source;
         this.sql = sql;
-        this.ofResult = ofResult;
+        this.isForParquet = isForParquet;
+        this.typing = new Typing(release);
     }
 
     void run() {
         try {
             query = SyntaxTree.parse(database, sql);
-            uses = FieldUses.in(query, ofResult);
+            uses = FieldUses.in(query, isForParquet ? FieldUse.Kind.TYPED : FieldUse.Kind.TEXT);
             while (!attempt()) database.startOver();
         } catch (SQLException e) {
-            scans.values().forEach(TopicScan::checkReaders);
-            Failure failure = database.explained(e);
-            scans.keySet().forEach(table -> table.explainTypes(query::mentions)
-                    .forEach(each -> failure.hint("in " + table.topic, each)));
-            if (!e.getMessage().contains(UNKNOWN_COLUMN)) throw failure;
-            throw failure.hint("to see the columns", "describe TOPIC")
-                    .hint("for a field that few records have", "_value->>'NAME'")
-                    .hint("text needs single quotes", "country = 'DE'");
+            throw refusal == null ? explained(e) : refusal;
         }
+    }
+
+    private Failure explained(SQLException e) {
+        Failure failure = database.explained(e);
+        scans.keySet().forEach(table -> table.explainTypes(query::mentions)
+                .forEach(each -> failure.hint("in " + table.topic, each)));
+        if (!e.getMessage().contains(UNKNOWN_COLUMN)) return failure;
+        return failure.hint("to see the columns", "describe TOPIC")
+                .hint("for a field that few records have", "_value->>'NAME'")
+                .hint("text needs single quotes", "country = 'DE'");
     }
 
     /// @return false if the query does not fit the columns' types, and the next attempt will have other ones
@@ -74,11 +82,52 @@ final class TopicQuery {
                 if (tables.stream().noneMatch(each -> each.columns.hasWidened())) return true;
             }
         } catch (SQLException e) {
-            boolean isOfTypes = e.getMessage().startsWith("Binder Error") && !e.getMessage().contains(UNKNOWN_COLUMN);
-            if (isOfTypes && reconsider(tables, e.getMessage())) return false;
+            scans.values().forEach(TopicScan::checkReaders);
+            if (LockedDatabase.isOutOfMemory(e)) {
+                if (saveMemory(tables)) return false;
+            } else if (!e.getMessage().contains(UNKNOWN_COLUMN)) {
+                boolean isOfTypes = e.getMessage().startsWith("Binder Error");
+                if (isOfTypes && reconsider(tables, e.getMessage())) return false;
+                if (isOfTypes && hasRewrittenTimes) {
+                    refusal = explained(e);
+                    typing.leavesTimes = true;
+                    return false;
+                }
+                if (tryJson(tables, explained(e))) return false;
+            }
             throw e;
         }
-        throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
+        Failure endless = LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
+        if (tryJson(tables, endless)) return false;
+        throw endless;
+    }
+
+    private static Stream<SqlType> columnTypes(List<TopicTable> tables, Predicate<String> name) {
+        return tables.stream().flatMap(each -> each.viewColumns().stream()).filter(each -> name.test(each.name()))
+                .map(each -> each.origin().type());
+    }
+
+    private boolean saveMemory(List<TopicTable> tables) {
+        if (typing.savesMemory || !isForParquet || !parquet(tables).isWide()) return false;
+        typing.savesMemory = columnTypes(tables, name -> !query.mentions(name)).anyMatch(SqlType::isNested);
+        return typing.savesMemory;
+    }
+
+    private ParquetResult parquet(List<TopicTable> tables) {
+        return new ParquetResult(database,
+                columnTypes(tables, name -> !FieldUse.of(name, uses).isEmpty()).mapToLong(SqlType::size).sum());
+    }
+
+    /// The last resort: the query may have been written for nested fields that are JSON.
+    private boolean tryJson(List<TopicTable> tables, Failure why) {
+        boolean mayDiffer = tables.stream().anyMatch(TopicTable::hasSchema)
+                || columnTypes(tables, _ -> true).anyMatch(each -> !(each instanceof ColumnType));
+        if (typing.release != ScriptRelease.OF_0_6 || !mayDiffer) return false;
+        typing.release = ScriptRelease.UP_TO_0_5;
+        typing.inferred.clear();
+        typing.surveyed.clear();
+        if (refusal == null) refusal = why;
+        return true;
     }
 
     /// After a type error, changes how the column types are found, in case the query is right and the types are not.
@@ -89,30 +138,53 @@ final class TopicQuery {
             Set<String> texts = table.fieldsIn(query).filter(table.columns::isDeclaredText)
                     .filter(each -> FieldUse.of(each, uses).contains(FieldUse.whole(FieldUse.Kind.TYPED)))
                     .filter(each -> !query.onlyShows(each)).collect(Collectors.toSet());
-            if (error.contains("VARCHAR") && !texts.isEmpty() && inferred.putIfAbsent(table.topic, texts) == null) {
+            if (error.contains("VARCHAR") && !texts.isEmpty()
+                    && typing.inferred.putIfAbsent(table.topic, texts) == null) {
                 return true;
             }
             if (MISSING_PART.matcher(error).find() && table.fieldsIn(query).anyMatch(table.columns::mayHaveMore)
-                    && surveyed.add(table.topic)) {
+                    && typing.surveyed.add(table.topic)) {
                 return true;
             }
         }
-        return false;
+        if (typing.addsMissingFields || !MISSING_FIELD.matcher(error).find()) return false;
+        typing.addsMissingFields = true;
+        return true;
     }
 
     private void runOnce(List<TopicTable> tables) throws SQLException {
         scans.clear();
-        subscripts = new ListSubscripts();
+        hasRewrittenTimes = false;
+        subscripts = new ListSubscripts(typing.release);
+        times = new TimeRewriting(database);
         try {
             for (TopicTable each : tables) {
-                var views = new ColumnViews(query, uses, subscripts);
+                var views = new ColumnViews(query, uses, subscripts, typing);
                 scans.put(each, each.declare(database, query, views, "scan_" + functionCount++));
             }
-            database.execute("create or replace temporary table " + RESULT + " as from query("
-                    + LockedDatabase.literal(subscripts.adjusted(database, query, sql)) + ")");
+            SyntaxTree withTimes = typing.leavesTimes ? query : times.of(query, tables);
+            hasRewrittenTimes = !withTimes.equals(query);
+            SyntaxTree rewritten = subscripts.adjusted(database, withTimes);
+            String text = rewritten.equals(query) ? sql : rewritten.asStatement(database);
+            store("from query(" + LockedDatabase.literal(text) + ")", tables);
         } finally {
             scans.values().forEach(TopicScan::close);
         }
+    }
+
+    private void store(String rows, List<TopicTable> tables) throws SQLException {
+        if (isForParquet && (parquet(tables).isWide() || typing.savesMemory)) {
+            parquet(tables).writeQuery(rows);
+            return;
+        }
+        database.execute("create or replace temporary table " + RESULT + " as " + rows);
+        if (isForParquet && tables.stream().noneMatch(each -> each.columns.hasWidened())) {
+            parquet(tables).writeTable(RESULT, rowBytes());
+        }
+    }
+
+    private boolean asksForTypeNames() {
+        return query.mentions(TypeNames.FIELD) || query.all().map(SyntaxTree::string).anyMatch(TypeNames.FIELD::equals);
     }
 
     private List<TopicTable> tables() throws SQLException {
@@ -127,8 +199,8 @@ final class TopicQuery {
             String topic = topic(places, topics, query);
             if (topic == null) continue;
             var bounds = new ScanBounds(database, query, places);
-            tables.add(new TopicTable(source, topic, bounds, inferred.getOrDefault(topic, Set.of())));
-            if (surveyed.contains(topic)) tables.getLast().survey();
+            tables.add(new TopicTable(source, topic, bounds, typing, asksForTypeNames()));
+            if (typing.surveyed.contains(topic)) tables.getLast().survey();
         }
         return tables;
     }
@@ -175,7 +247,7 @@ final class TopicQuery {
                         + scan.unstructured() + "; their fields are NULL, and _value has their text");
             }
             for (TopicColumns.Column each : scan.used()) {
-                if (!inferred.getOrDefault(table.topic, Set.of()).contains(each.name())) continue;
+                if (!typing.inferredIn(table.topic).contains(each.name())) continue;
                 if (each.type() instanceof ColumnType type && type.isText()) continue;
                 remarks.add(table.topic + ": " + ColumnViews.quoted(each.name()) + " is text by its schema, and is read"
                         + " as " + each.type().sql() + " because the query computes with it");
@@ -189,6 +261,18 @@ final class TopicQuery {
                 remarks.add(table.topic + ": only the first " + TopicColumns.FIELDS_MAX + " fields are columns");
             }
         });
+        remarks.addAll(times.remarks());
+        if (typing.savesMemory) {
+            remarks.add("the nested columns that the query does not name are JSON, because they have too many fields"
+                    + " for its memory; to keep their types, select fewer columns or raise " + QueryMemory.OPTION);
+        }
+        if (refusal != null) {
+            String how = typing.release != ScriptRelease.UP_TO_0_5 ? "with times as the texts that the records have"
+                    : "as with " + ScriptRelease.VARIABLE + "=0.5.0, where nested fields are JSON. "
+                            + ColumnViews.AS_JSON;
+            remarks.add("the query ran " + how + ". With the usual types it failed: "
+                    + refusal.getMessage().lines().findFirst().orElse(""));
+        }
         subscripts.remark().ifPresent(remarks::add);
         return remarks;
     }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.ReadAsOptions;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
@@ -106,7 +107,8 @@ final class TopicSource {
     }
 
     /// The columns that the topic has before any of its records is read.
-    TopicColumns columns(String topic, Set<String> inferred) {
-        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)), inferred);
+    TopicColumns columns(String topic, Set<String> inferred, ScriptRelease release) {
+        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)), inferred,
+                release);
     }
 }

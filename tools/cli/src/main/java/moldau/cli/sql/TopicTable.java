@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
+import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
 import org.duckdb.DuckDBFunctions;
 
@@ -35,47 +37,80 @@ final class TopicTable {
     private final RecordTypes types;
     /// The SQL name of each column in the most recently created view.
     private final Map<Column, String> names = new LinkedHashMap<>();
+    private final List<NameScope.Named> viewColumns = new ArrayList<>();
+    private final List<Slice> sample = new ArrayList<>();
+    private final Map<List<String>, SqlType> sampledTypes = new HashMap<>();
     private ColumnViews views;
 
-    /// @param inferred the fields whose types come from their values, whatever a schema says
-    TopicTable(TopicSource source, String topic, ScanBounds bounds, Set<String> inferred) {
+    /// @param namesAllTypes whether the query asks for the names of the records' types
+    TopicTable(TopicSource source, String topic, ScanBounds bounds, Typing typing, boolean namesAllTypes) {
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
-        this.columns = source.columns(topic, inferred);
-        this.types = new RecordTypes(topic, columns, source.latestSchemas());
+        this.columns = source.columns(topic, typing.inferredIn(topic), typing.release);
+        this.types = new RecordTypes(topic, columns, source.latestSchemas(), namesAllTypes);
         TopicSource.Extent whole = source.whole(topic);
         this.slices = source.within(whole.decided(), bounds);
         this.undecided = whole.undecided().stream().filter(each ->
                 bounds.partitions.contains(each.partition().partition()) && each.from() <= bounds.offsets.most)
                 .toList();
-        sample(whole.decided());
+        chooseSample(whole.decided());
+        learnSample();
+        if (columns.nestsJson) return;
         // The topic's schema also counts if the topic is empty, or its records are plain JSON.
         DataType registered = types.hasSeenSchema() || !source.decoder(topic).valueAs().followsSchemas()
                 ? DataType.Simple.ANY : types.ofLatest(null);
         if (registered != DataType.Simple.ANY) {
-            columns.startOver(registered);
-            sample(whole.decided());
+            types.assume(registered);
+            learnSample();
         }
     }
 
-    /// Learns the fields from the first records that the query reads, and from the topic's newest ones.
-    private void sample(List<Slice> whole) {
-        var sample = new ArrayDeque<Slice>();
+    /// The sample has the first records that the query reads, and the topic's newest ones.
+    private void chooseSample(List<Slice> whole) {
         slices.stream().limit(SAMPLE_PARTITIONS).forEach(each -> sample.add(
                 new Slice(each.partition(), each.from(), Math.min(each.to(), each.from() + SAMPLE_OFFSETS))));
         whole.stream().limit(SAMPLE_PARTITIONS).filter(each -> !sample.contains(each)).forEach(each -> sample.add(
                 new Slice(each.partition(), Math.max(each.from(), each.to() - SAMPLE_OFFSETS), each.to())));
-        if (sample.isEmpty()) return;
+    }
+
+    private List<Slice> firstOfSample() {
+        return sample.stream().limit(1).map(first ->
+                new Slice(first.partition(), first.from(), Math.min(first.to(), first.from() + FIRST_OFFSETS)))
+                .toList();
+    }
+
+    private void learnSample() {
         // Infer the columns from a few records first, so that most of the sample can then take the fast path.
-        Slice first = sample.element();
-        learn(List.of(new Slice(first.partition(), first.from(), Math.min(first.to(), first.from() + FIRST_OFFSETS))));
-        learn(sample);
+        learn(firstOfSample(), columns, types);
+        learn(sample, columns, types);
+    }
+
+    /// The type that the sample's values of a field would have without a schema. It shows whether strings are times.
+    ///
+    /// @param path as in [Origin]
+    SqlType sampledType(List<String> path) {
+        return sampledTypes.computeIfAbsent(path, _ -> {
+            TopicColumns found = source.columns(topic, Set.of(path.getFirst()), ScriptRelease.LATER);
+            var itsTypes = new RecordTypes(topic, found, types.latest, false);
+            learn(firstOfSample(), found, itsTypes);
+            if (!(found.typeAt(path) instanceof ColumnType type && type.isText())) learn(sample, found, itsTypes);
+            return found.typeAt(path);
+        });
+    }
+
+    boolean hasSchema() {
+        return types.declared() != DataType.Simple.ANY;
+    }
+
+    /// The columns of the most recently created view.
+    List<NameScope.Named> viewColumns() {
+        return viewColumns;
     }
 
     /// Learns the fields from all records that the query reads.
     void survey() {
-        learn(slices);
+        learn(slices, columns, types);
     }
 
     /// Returns the fields of the current view that the query mentions.
@@ -84,11 +119,12 @@ final class TopicTable {
                 .map(Column::name);
     }
 
-    private void learn(Collection<Slice> sample) {
-        List<Column> known = columns.fix().stream().filter(each -> each.own() == null).toList();
-        var fields = new FieldReader(columns, known, known.stream().map(Column::name).collect(Collectors.toSet()));
-        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), types);
-        try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
+    private void learn(Collection<Slice> some, TopicColumns found, RecordTypes itsTypes) {
+        if (some.isEmpty()) return;
+        List<Column> known = found.fix().stream().filter(each -> each.own() == null).toList();
+        var fields = new FieldReader(found, known, known.stream().map(Column::name).collect(Collectors.toSet()));
+        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), itsTypes);
+        try (var reader = new SliceReader(source, maker, new ArrayDeque<>(some))) {
             while (!reader.next().isEmpty()) {
                 // The rows are discarded. Reading them records their fields as a side effect.
             }
@@ -102,15 +138,17 @@ final class TopicTable {
             throws SQLException {
         views = chosen;
         names.clear();
+        viewColumns.clear();
+        DataType declared = types.declared();
         var taken = new HashSet<String>();
         for (Column each : columns.fix()) {
             String name = StructType.freeName(each.name(), taken);
-            names.put(each.own() == null ? views.of(each, name) : each, name);
+            names.put(each.own() == null ? views.of(each, name, declared.field(each.name())) : each, name);
         }
         List<Column> all = List.copyOf(names.keySet());
         Set<String> fields =
                 all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
-        Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
+        Set<String> expected = views.usesAllColumns() ? fields : null;
         var scan = new TopicScan(source, all, slices, database.threads(), wanted -> new RowMaker(wanted,
                 new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(topic), types));
         try (var builder = DuckDBFunctions.tableFunction()) {
@@ -122,6 +160,9 @@ final class TopicTable {
             String name = names.get(each);
             boolean isOnRequest = each.own() == Own.HEADERS || each.own() == Own.VALUE && !fields.isEmpty();
             if (isOnRequest && !query.mentions(name)) continue;
+            viewColumns.add(NameScope.Named.of(topic, name, new Origin(each.type(),
+                    each.own() == null ? declared.field(each.name()) : DataType.Simple.ANY, this,
+                    List.of(each.name()))));
             selected.add(each.type().converted("c" + i) + " as " + LockedDatabase.identifier(name));
         }
         database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "

@@ -10,6 +10,7 @@ import moldau.cli.sql.SqlType.Decimal;
 import moldau.cli.sql.SqlType.ListOf;
 import moldau.cli.sql.SqlType.MapOf;
 import moldau.registry.format.DataType;
+import moldau.registry.format.TypeNames;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -19,8 +20,9 @@ final class TypeWidening {
     static final int DEPTH_MAX = 24;
     /// An object with more fields than this probably uses data as keys, such as user ids, and may become a map.
     private static final int STRUCT_FIELDS_MAX = 200;
-    /// The most scalar leaves in a struct. DuckDB allocates a vector for each, so a larger struct stays JSON.
-    static final int STRUCT_SIZE_MAX = 2_000;
+    /// The most fields of one struct, and the most scalar leaves at all its levels. A larger struct stays JSON.
+    private static final int STRUCT_MEMBERS_MAX = 2_000;
+    static final int STRUCT_SIZE_MAX = 50_000;
 
     private TypeWidening() {}
 
@@ -30,6 +32,13 @@ final class TypeWidening {
         return toHold(known, parser, declared, 0);
     }
 
+    /// As [#toHold], for the queries of 0.5.0. A fraction is a double there, unless it is declared as a decimal.
+    static SqlType toHoldAsJson(SqlType known, JsonParser parser, DataType declared) {
+        if (parser.currentToken() == JsonToken.VALUE_NULL) return known;
+        SqlType type = toHold(known, parser, declared, DEPTH_MAX);
+        return type instanceof Decimal it && it.fallback() == ColumnType.ROUNDED_REAL ? it.fallback() : type;
+    }
+
     private static SqlType toHold(SqlType known, JsonParser parser, DataType declared, int depth) {
         JsonToken token = parser.currentToken();
         // A null does not expand the declared type, or a recursive record type would grow by one level at each null.
@@ -37,6 +46,10 @@ final class TypeWidening {
                 && declared.branches().stream().anyMatch(DataType.Fields.class::isInstance);
         SqlType type = known == ColumnType.UNKNOWN && !isMissingRecord ? DeclaredTypes.of(declared) : known;
         if (token == JsonToken.VALUE_NULL) return type;
+        if (JsonCells.isSpelledDecimal(parser, declared)) {
+            SqlType exact = union(type, DeclaredTypes.of(declared.logical()));
+            return JsonCells.asDecimal(parser, declared, (number, itsType) -> toHoldSingle(exact, number, itsType));
+        }
         if (!token.isStructStart()) return toHoldSingle(type, parser, declared);
         SqlType empty = token == JsonToken.START_ARRAY ? new ListOf(ColumnType.UNKNOWN) : StructType.EMPTY;
         SqlType shape = union(type, depth >= DEPTH_MAX ? ColumnType.JSON : empty);
@@ -70,7 +83,8 @@ final class TypeWidening {
         for (String name; (name = parser.nextName()) != null; ) {
             parser.nextToken();
             DataType field = declared.field(name);
-            hasUndeclared |= !fields.containsKey(name) && field == DataType.Simple.ANY;
+            hasUndeclared |= !fields.containsKey(name) && field == DataType.Simple.ANY
+                    && !name.equals(TypeNames.FIELD);
             fields.put(name, toHold(fields.getOrDefault(name, ColumnType.UNKNOWN), parser, field, depth));
         }
         if (fields.equals(known.fields())) return known;
@@ -85,7 +99,7 @@ final class TypeWidening {
 
     static SqlType struct(Map<String, SqlType> fields) {
         var struct = new StructType(fields);
-        return struct.size() > STRUCT_SIZE_MAX ? ColumnType.JSON : struct;
+        return struct.size() > STRUCT_SIZE_MAX || fields.size() > STRUCT_MEMBERS_MAX ? ColumnType.JSON : struct;
     }
 
     private static SqlType toHoldSingle(SqlType known, JsonParser parser, DataType declared) {

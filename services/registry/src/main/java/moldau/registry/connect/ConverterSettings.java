@@ -1,0 +1,151 @@
+package moldau.registry.connect;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import moldau.registry.rest.Registry;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rest.RestResponse;
+import moldau.wire.batch.SchemaMark;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.Importance;
+import org.apache.kafka.common.config.ConfigDef.Type;
+import org.apache.kafka.connect.errors.DataException;
+
+/// The settings of a converter, under the names that Confluent's converters have. Any other setting gets a warning.
+final class ConverterSettings {
+    static final String USE_LATEST = "use.latest.version";
+    static final String AUTO_REGISTER = "auto.register.schemas";
+    static final String SCRUB = "scrub.invalid.names";
+    private static final String URL = "schema.registry.url";
+    private static final String USE_ID = "use.schema.id";
+    private static final String NORMALIZE = "normalize.schemas";
+    private static final String METADATA = "connect.meta.data";
+    private static final String KEEP_NULLS = "ignore.default.for.nullables";
+    private static final String OPTIONAL_KEYS = "allow.optional.map.keys";
+    private static final String CUT_TIMES = "cut.times.to.milliseconds";
+    private static final String USER_INFO = "basic.auth.user.info";
+    private static final String TOKEN = "bearer.auth.token";
+    private static final String STRATEGY = ".subject.name.strategy";
+    private static final String STRATEGIES = "io.confluent.kafka.serializers.subject.";
+
+    private static final ConfigDef DEFINED = new ConfigDef()
+            .define(URL, Type.PASSWORD, "", Importance.HIGH, "The registry; by default, the cluster's own.")
+            .define(USER_INFO, Type.PASSWORD, "", Importance.MEDIUM, "USER:PASSWORD for the registry.")
+            .define(TOKEN, Type.PASSWORD, "", Importance.MEDIUM, "A bearer token for the registry.")
+            .define(USE_LATEST, Type.BOOLEAN, false, Importance.MEDIUM, "Whether a source uses the latest schema.")
+            .define(USE_ID, Type.INT, -1, Importance.LOW, "The schema that a source uses.")
+            .define(AUTO_REGISTER, Type.BOOLEAN, true, Importance.MEDIUM, "Whether a source registers its schemas.")
+            .define(NORMALIZE, Type.BOOLEAN, false, Importance.LOW, "Whether new schemas are normalized.")
+            .define(SCRUB, Type.BOOLEAN, false, Importance.LOW, "Whether field names are made valid for Avro.")
+            .define(METADATA, Type.BOOLEAN, true, Importance.LOW, "Whether schemas get connect.* properties.")
+            .define(KEEP_NULLS, Type.BOOLEAN, true, Importance.LOW, "Whether null stays null despite a default.")
+            .define(OPTIONAL_KEYS, Type.BOOLEAN, false, Importance.LOW, "Whether optional keys make an Avro map.")
+            .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.");
+    /// Further settings, with the values that are honoured or say what the converter does anyway.
+    private static final Map<String, String> HONOURED_VALUES = Map.of(
+            "converter.type", ".*",
+            "schemas.enable", ".*",
+            "basic.auth.credentials.source", "URL|USER_INFO",
+            "bearer.auth.credentials.source", "STATIC_TOKEN",
+            "key" + STRATEGY, Pattern.quote(STRATEGIES) + "(Topic|Record|TopicRecord)NameStrategy",
+            "value" + STRATEGY, Pattern.quote(STRATEGIES) + "(Topic|Record|TopicRecord)NameStrategy");
+
+    final SchemaMark part;
+    private final AbstractConfig values;
+    private final String strategy;
+
+    ConverterSettings(Map<String, ?> given, boolean isKey) {
+        values = new AbstractConfig(DEFINED, given, false);
+        part = isKey ? SchemaMark.KEY : SchemaMark.VALUE;
+        strategy = String.valueOf(given.get((isKey ? "key" : "value") + STRATEGY)).strip();
+    }
+
+    /// The names of the settings that have no effect. Their values may be secrets.
+    List<String> ignored() {
+        return values.originals().entrySet().stream().filter(each -> !isHonoured(each.getKey(), each.getValue()))
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+
+    private boolean isHonoured(String name, Object value) {
+        if (name.equals(USER_INFO) || name.equals(TOKEN)) return !secret(URL).isEmpty();
+        return DEFINED.names().contains(name)
+                || HONOURED_VALUES.containsKey(name) && value.toString().strip().matches(HONOURED_VALUES.get(name));
+    }
+
+    private String secret(String name) {
+        return values.getPassword(name).value();
+    }
+
+    /// The registry of the settings. Of several URLs, the first that responds is used.
+    Registry registry() {
+        if (secret(URL).isEmpty()) return WorkersRegistry.shared();
+        List<RemoteRegistry> all = Arrays.stream(secret(URL).split(",\\s*(?=https?://)")).map(this::remote).toList();
+        return request -> {
+            RestResponse response = null;
+            for (RemoteRegistry each : all) {
+                response = each.ask(request);
+                if (response.status() < 500) break;
+            }
+            return response;
+        };
+    }
+
+    private RemoteRegistry remote(String url) {
+        if (url.contains("@")) return new RemoteRegistry(url);
+        if (!secret(TOKEN).isEmpty()) return new RemoteRegistry(url, () -> secret(TOKEN));
+        String user = URLEncoder.encode(secret(USER_INFO), StandardCharsets.UTF_8).replace("+", "%20");
+        return new RemoteRegistry(user.isEmpty() ? url : url.replaceFirst("://", "://" + user + "@"));
+    }
+
+    /// @param record gives the full name of the value's record, or null if it is no record
+    String subject(String topic, Supplier<String> record) {
+        boolean hasTopic = strategy.equals(STRATEGIES + "TopicRecordNameStrategy");
+        if (!hasTopic && !strategy.equals(STRATEGIES + "RecordNameStrategy")) return part.subject(topic);
+        String name = record.get();
+        if (name == null) throw new DataException(strategy + " needs structs, and " + topic + " gets other data");
+        return hasTopic ? topic + "-" + name : name;
+    }
+
+    /// Negative if none is chosen.
+    int schemaId() {
+        return values.getInt(USE_ID);
+    }
+
+    boolean usesLatest() {
+        return values.getBoolean(USE_LATEST);
+    }
+
+    boolean registers() {
+        return values.getBoolean(AUTO_REGISTER);
+    }
+
+    boolean normalizes() {
+        return values.getBoolean(NORMALIZE);
+    }
+
+    boolean scrubsNames() {
+        return values.getBoolean(SCRUB);
+    }
+
+    boolean writesMetadata() {
+        return values.getBoolean(METADATA);
+    }
+
+    boolean keepsNulls() {
+        return values.getBoolean(KEEP_NULLS);
+    }
+
+    boolean allowsOptionalMapKeys() {
+        return values.getBoolean(OPTIONAL_KEYS);
+    }
+
+    boolean cutsTimes() {
+        return values.getBoolean(CUT_TIMES);
+    }
+}

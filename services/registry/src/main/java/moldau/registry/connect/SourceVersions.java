@@ -1,0 +1,180 @@
+package moldau.registry.connect;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import moldau.registry.format.DataType;
+import moldau.registry.format.Declaration;
+import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.SchemaType;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SubjectNames;
+import moldau.registry.store.SubjectVersion;
+import moldau.wire.batch.SchemaMark;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.errors.DataException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Chooses the registered schema by which a source writes its keys or values.
+///
+/// A schema's id is part of a key's bytes, which decide its partition and what compaction takes for the same key. So a
+/// key stays with the version that another converter has registered for it, whatever that converter has noted there.
+final class SourceVersions {
+    private static final Logger LOG = LoggerFactory.getLogger(SourceVersions.class);
+    private static final String AVRO = SchemaType.AVRO.name();
+
+    record Target(String subject, int id, ParsedSchema schema, Declaration declaration, SchemaType format) {}
+
+    private final RegistryClient registry;
+    private final ConverterSettings settings;
+
+    SourceVersions(RegistryClient registry, ConverterSettings settings) {
+        this.registry = registry;
+        this.settings = settings;
+    }
+
+    /// @param schema null for data without one
+    Target of(String topic, Schema schema) {
+        String subject = settings.subject(topic, () ->
+                schema != null && declared(avro(schema)).type() instanceof DataType.Fields it ? it.name() : null);
+        if (settings.schemaId() >= 0) {
+            return target(subject, settings.schemaId(), registry.byId(settings.schemaId(), subject));
+        }
+        SubjectVersion version = unlessMissing(() -> registry.version(subject, RegistryClient.LATEST));
+        boolean isAvro = version == null || version.definition().type().equals(AVRO);
+        if (isAvro && schema != null && !settings.usesLatest()) {
+            version = settings.part == SchemaMark.KEY ? ofKey(topic, subject, schema, version)
+                    : ofValue(subject, schema, version);
+        }
+        if (version == null) {
+            throw new DataException("the subject " + subject + " has no schema, and "
+                    + (schema == null ? "the connector gives none" : ConverterSettings.USE_LATEST + " registers none")
+                    + "; register one with moldau schema add");
+        }
+        return target(subject, version.id(), version.definition());
+    }
+
+    private Target target(String subject, int id, SchemaDefinition definition) {
+        ParsedSchema parsed = registry.parse(definition, SubjectNames.context(subject));
+        return new Target(subject, id, parsed, parsed.declaration(null), SchemaType.valueOf(definition.type()));
+    }
+
+    /// @param latest null if the subject has no schema
+    private SubjectVersion ofKey(String topic, String subject, Schema schema, SubjectVersion latest) {
+        SchemaDefinition wanted = avro(schema);
+        SchemaDefinition former = formerAvro(schema);
+        SubjectVersion known = Stream.of(wanted, former).map(each -> lookUp(subject, each)).filter(Objects::nonNull)
+                .max(Comparator.comparing(SubjectVersion::version)).orElse(null);
+        // Release 0.6.0 had no other subject for keys.
+        if (known == null && latest == null) known = lookUp(settings.part.subject(topic), former);
+        if (known == null && latest != null) known = withSameFields(subject, wanted);
+        if (known != null) return known;
+        SubjectVersion added = ofValue(subject, schema, latest);
+        if (latest != null) {
+            LOG.warn("The keys of {} have other fields or types than before, and get the schema {} in {}. A row's new"
+                    + " key differs from its old one, and may belong to another partition", topic, added.id(), subject);
+        }
+        return added;
+    }
+
+    private SubjectVersion ofValue(String subject, Schema schema, SubjectVersion latest) {
+        SchemaDefinition wanted = avro(schema);
+        if (latest == null) return register(subject, wanted);
+        SchemaDefinition former = formerAvro(schema);
+        // A subject that release 0.6.0 began keeps the name of its record, and gets no union around it.
+        List<Object> outline = outline(declared(latest));
+        if (!outline.equals(outline(declared(wanted))) && outline.equals(outline(declared(former)))) wanted = former;
+        try {
+            return register(subject, wanted);
+        } catch (RegistryError e) {
+            if (e.status() >= 500) throw e;
+            SubjectVersion alike = withSameFields(subject, wanted);
+            if (alike == null) alike = lookUp(subject, former);
+            if (alike != null) return alike;
+            // That release also had other names for nested structs and the entries of maps.
+            if (e.status() != 409 || !registry.conflicts(subject, former).isEmpty()) throw e;
+            return register(subject, former);
+        }
+    }
+
+    private static List<Object> outline(Declaration whole) {
+        return Arrays.asList(whole.isRequired(), whole.type() instanceof DataType.Fields it ? it.name() : null);
+    }
+
+    private SubjectVersion register(String subject, SchemaDefinition definition) {
+        SubjectVersion known = lookUp(subject, definition);
+        if (known != null) return known;
+        if (settings.registers()) return registry.register(subject, definition, settings.normalizes(), Map.of());
+        throw new RegistryError(RegistryError.NO_SCHEMA, ConverterSettings.AUTO_REGISTER + " is false, and the subject "
+                + subject + " lacks the connector's schema: " + definition.text());
+    }
+
+    /// Returns the newest version whose values are those of this schema, or null if there is none.
+    private SubjectVersion withSameFields(String subject, SchemaDefinition wanted) {
+        Declaration ours = declared(wanted);
+        for (int number : registry.versions(subject, false).reversed()) {
+            SubjectVersion each = registry.version(subject, Integer.toString(number));
+            if (each.definition().type().equals(AVRO) && isSame(ours.type(), declared(each).type())) return each;
+        }
+        return null;
+    }
+
+    private static boolean isSame(Declaration ours, Declaration theirs) {
+        return (ours.isRequired() || !theirs.isRequired()) && isSame(ours.type(), theirs.type());
+    }
+
+    private static boolean isSame(DataType ours, DataType theirs) {
+        return switch (ours) {
+            case DataType.Logical it -> isSame(it.spelled(), theirs.spelled()) && (theirs.logical() == null
+                    || it.type() == theirs.logical().type() && Objects.equals(it.scale(), theirs.logical().scale()));
+            case DataType.Fields it when theirs instanceof DataType.Fields other ->
+                    it.types().keySet().equals(other.types().keySet()) && it.types().keySet().stream()
+                            .allMatch(name -> isSame(it.declaration(name), other.declaration(name)));
+            case DataType.ListOf it when theirs instanceof DataType.ListOf other -> isSame(it.item(), other.item());
+            case DataType.MapOf it when theirs instanceof DataType.MapOf other -> isSame(it.item(), other.item());
+            default -> ours.equals(theirs);
+        };
+    }
+
+    private SchemaDefinition avro(Schema schema) {
+        return new SchemaDefinition(AVRO, SourceSchema.asAvro(schema, settings), List.of(), null, null);
+    }
+
+    private static SchemaDefinition formerAvro(Schema schema) {
+        return new SchemaDefinition(AVRO, FormerSourceSchema.asAvro(schema), List.of(), null, null);
+    }
+
+    private Declaration declared(SchemaDefinition definition) {
+        return registry.parse(definition, SubjectNames.USUAL_CONTEXT).declaration(null);
+    }
+
+    private Declaration declared(SubjectVersion version) {
+        return registry.parse(version.definition(), version.context()).declaration(null);
+    }
+
+    /// @return null if the subject lacks the schema, or the registry does not say
+    SubjectVersion lookUp(String subject, SchemaDefinition definition) {
+        try {
+            return registry.lookUp(subject, definition);
+        } catch (RegistryError e) {
+            if (e.status() >= 500) throw e;
+            return null;
+        }
+    }
+
+    private static SubjectVersion unlessMissing(Supplier<SubjectVersion> request) {
+        try {
+            return request.get();
+        } catch (RegistryError e) {
+            if (e.status() == RegistryError.NO_PATH) return null;
+            throw e;
+        }
+    }
+}

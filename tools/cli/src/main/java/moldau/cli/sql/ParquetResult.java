@@ -1,0 +1,50 @@
+package moldau.cli.sql;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+
+/// Writes a query's result as Parquet, into the database's temporary directory.
+final class ParquetResult {
+    /// DuckDB's own size of a row group.
+    private static final int GROUP_ROWS_MAX = 122_880;
+    /// How many copies of a row group to budget for. A thread holds several forms of it, and cannot spill them.
+    private static final int GROUP_COPIES = 8;
+    /// What a cell takes, also if it is null.
+    private static final int CELL_BYTES = 16;
+    /// A table needs blocks of memory for each scalar field, so a result with more is not stored in one.
+    private static final int STORED_FIELDS_MAX = 300;
+
+    private final LockedDatabase database;
+    private final long fields;
+
+    /// @param fields the number of scalar fields in a row, at all levels
+    ParquetResult(LockedDatabase database, long fields) {
+        this.database = database;
+        this.fields = fields;
+    }
+
+    static Path file(LockedDatabase database) {
+        return database.directory().resolve("result.parquet");
+    }
+
+    boolean isWide() {
+        return fields > STORED_FIELDS_MAX;
+    }
+
+    /// @param rowBytes about how large the rows' texts are
+    void writeTable(String table, long rowBytes) throws SQLException {
+        long bytes = Math.max(1, Math.max(rowBytes, fields * CELL_BYTES));
+        write(table,
+                Math.clamp(database.bytesPerThread() / GROUP_COPIES / bytes, SliceReader.ROWS_MAX, GROUP_ROWS_MAX));
+    }
+
+    /// Writes the rows while the query runs, in the smallest row groups.
+    void writeQuery(String query) throws SQLException {
+        write("(" + query + ")", SliceReader.ROWS_MAX);
+    }
+
+    private void write(String rows, int groupRows) throws SQLException {
+        database.execute("copy " + rows + " to " + LockedDatabase.literal(file(database).toString())
+                + " (format parquet, row_group_size " + groupRows + ")");
+    }
+}

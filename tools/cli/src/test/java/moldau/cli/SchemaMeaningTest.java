@@ -1,0 +1,177 @@
+package moldau.cli;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// SQL and conditions go by what a schema says that a value means, and print the value as it was written.
+@Tag("long")
+@Tag("services")
+class SchemaMeaningTest extends CommandsOnNode {
+    private static final String ROW = """
+            {"type":"record","name":"Envelope","fields":[{"name":"id","type":"int"},{"name":"made","type":"string"},
+             {"name":"a","type":["null",{"type":"record","name":"Value","fields":[{"name":"s","type":"string"},
+              {"name":"due","type":{"type":"int","connect.name":"io.debezium.time.Date"}},
+              {"name":"days","type":{"type":"array","items":{"type":"int","connect.name":"io.debezium.time.Date"}}},
+              {"name":"ts","type":["null",{"type":"long","connect.name":"io.debezium.time.%s"}]},
+              {"name":"ns","type":{"type":"long","connect.name":"io.debezium.time.NanoTimestamp"}},
+              {"name":"t","type":{"type":"long","connect.name":"io.debezium.time.MicroTime"}},
+              {"name":"tt","type":{"type":"string","connect.name":"io.debezium.time.ZonedTime"}},
+              {"name":"tz","type":{"type":"string","connect.name":"io.debezium.time.ZonedTimestamp"}},
+              {"name":"k","type":{"type":"bytes","logicalType":"decimal","precision":3,"scale":-2}},
+              {"name":"n","type":{"type":"record","name":"io.debezium.data.VariableScaleDecimal",
+               "fields":[{"name":"scale","type":"int"},{"name":"value","type":"bytes"}]}}]}]}]}""";
+
+    /// The first row is the earlier one in each field, although its texts sort later.
+    @BeforeAll
+    static void write() throws IOException {
+        register("cdc-value", "cdc.avsc", ROW.formatted("Timestamp"));
+        fill("cdc", """
+                {"id":1,"made":"2026-03-01T14:00:00+05:00","a":{"s":"2026-03-01T10:00:00Z","due":20454,"days":[1],\
+                "ts":86400000,"ns":0,"t":3600000000,"tt":"10:00:00Z","tz":"2026-03-01T10:00:00Z","k":"DA==",\
+                "n":{"scale":1,"value":"Dw=="}}}""", "--encode");
+        register("cdc-value", "cdc.avsc", ROW.formatted("MicroTimestamp"));
+        ok("""
+                {"id":2,"made":"2026-03-01T13:00:00Z","a":{"s":"2026-03-01T10:00:00.000000005Z","due":20500,\
+                "days":[20500],"ts":9223372036825200000,"ns":5,"t":86400000000,"tt":"10:00:00.5Z",\
+                "tz":"2026-03-01T10:00:00.5Z","k":"DQ==","n":{"scale":0,"value":"Ag=="}}}""",
+                "produce", "cdc", "--encode");
+    }
+
+    private static String offsets(String topic, String condition) {
+        return read(topic, "--decode", "--where", condition, "-f", "%o");
+    }
+
+    /// Each line has a query and its cells, with an arrow between them.
+    private static void assertAnswers(String lines) {
+        assertAll(lines.lines().map(each -> each.split(" => "))
+                .map(each -> () -> assertEquals(each[1], cells(each[0]), each[0])));
+    }
+
+    private static void assertOnlySecondMatches(String topic, String... conditions) {
+        assertAll(Stream.of(conditions).map(each -> () -> {
+            assertEquals("[1]", cells("select _offset from " + topic + " where " + each), each);
+            assertEquals("1", offsets(topic, each), each);
+        }));
+    }
+
+    @Test
+    void sqlAndConditionsCompareByMeaning() {
+        assertOnlySecondMatches("cdc", "a.due >= '2026-02-01'", "a.due > 20454", "a.ts != '1970-01-02 02:00:00+02:00'",
+                "a.ns > '1970-01-01 00:00:00'", "a.t > '01:00'", "a.tt > '10:00:00'", "a.tt > '12:00:00+02:00'",
+                "a.tz > '2026-03-01 10:00:00'", "made > '2026-03-01 12:00'", "a.s > '2026-03-01 10:00:00'",
+                "a.k > 1250", "a.n > 1.75", "a.n.scale = 0");
+        assertEquals("1", offsets("cdc", "a.days.* > 2026-01-01"));
+    }
+
+    @Test
+    void aTimeIsFollowedThroughAQueryAndPrintedAsWritten() {
+        assertAnswers("""
+                select made, a.due from cdc where made < '2026-03-01 12:00' => ['2026-03-01T14:00:00+05:00',20454]
+                select min(made), max(a.tt), arg_max(id, a.s) from cdc => ['2026-03-01T14:00:00+05:00','10:00:00.5Z',2]
+                select list(id order by a.tz) from cdc => [[1,2]]
+                select rank() over (order by made), max(a.tt) over () from cdc order by id limit 1 => [1,'10:00:00.5Z']
+                select a.tt x, count(*) from cdc group by all order by x limit 1 => ['10:00:00Z',1]
+                select a.tt, count(*) from cdc group by 1 order by all limit 1 => ['10:00:00Z',1]
+                select id > 0, max(a.tt), min(id) from cdc group by all order by all => [true,'10:00:00.5Z',1]
+                select a.tt from cdc group by all order by all limit 1 => ['10:00:00Z']
+                select distinct a.tt from cdc order by 1 limit 1 => ['10:00:00Z']
+                select a.tt from cdc union select a.tt from cdc order by tt limit 1 => ['10:00:00Z']
+                select due from (select a.* from cdc order by tz limit 1) => [20454]
+                select due from (select unnest(a) from cdc) where due in ('2026-01-01', '2027-01-01') => [20454]
+                with c(d) as (select a.due from cdc) from c where d < date '2026-01-01' + interval 1 day => [20454]
+                select id from cdc, unnest(a.days) u(d) where d between '2026-01-01' and current_date => [2]
+                select len(list_filter(a.days, lambda d: d > '2026-01-01')) from cdc => [0][1]
+                select id from cdc where a.days[0] > '2026-01-01' and a.ts > a.due and made > a.tz => [2]
+                select id from cdc c where a.tz < (select max(a.tz) from cdc) and c.a.s < now() => [1]
+                select month(a.due), a.ts::date, hour(a.tz), a.due + 1 from cdc limit 1 => [1,'1970-01-02',10,20455]
+                select make_timestamp(a.ts)::date, least(made, a.tz) = made from cdc limit 1 => ['1970-01-02',true]
+                select year(a.due), count(*) from cdc group by year(a.due) order by year(a.due) => [2026,2]
+                select count(*) from cdc where made like '%T13%' and made < '2026-04' and a.tz > '2026-03' => [1]
+                select sum(a.n), sum(a.k) from cdc => [3.5,2500]
+                select a.n, a->>'$.k' from cdc limit 1 => [1.5,'DA==']
+                select column_type from (describe select a.due from cdc order by made) => ['BIGINT']""");
+        assertEquals("max(made)", sql("select max(made) from cdc").lines().findFirst().orElseThrow());
+    }
+
+    @Test
+    void googlesAndConfluentsTypesHaveTheirMeaning() throws IOException {
+        register("g-value", "g.proto", """
+                syntax = "proto3"; import "google/type/date.proto"; import "google/type/timeofday.proto";
+                import "google/protobuf/duration.proto"; import "confluent/type/decimal.proto";
+                message G { google.type.Date d = 1; google.type.TimeOfDay t = 2; google.protobuf.Duration took = 3;
+                  confluent.type.Decimal n = 4; }""");
+        fill("g", """
+                {"d":{},"t":{"hours":9},"took":"9s","n":{"value":"Dw==","scale":1}}
+                {"d":{"year":2026,"month":3,"day":1},"t":{"hours":10},"took":"10s","n":{"value":"Ag=="}}
+                """, "--encode");
+
+        assertOnlySecondMatches("g", "d = '2026-03-01'", "d.year > 0", "t > '09:30'", "took > '9.5s'", "n > 1.5");
+        fill("g-again", sql("from g"), "--csv", "--schema", "g-value");
+        assertEquals(read("g", "--decode"), read("g-again", "--decode"));
+    }
+
+    @Test
+    void olderProtobufRecordsAreReadAsAGeneratedClassWould() throws IOException {
+        register("p-value", "p.proto", """
+                syntax = "proto3"; message P { int64 cents = 1; S s = 2; repeated I items = 3; }
+                enum S { NEW = 0; SENT = 1; } message I { string sku = 1; }""");
+        fill("p", "{\"cents\":100,\"s\":\"SENT\",\"items\":[{}]}", "--encode");
+        register("p-value", "p.proto", """
+                syntax = "proto3"; message P { int64 total = 1; S s = 2; repeated I items = 3; bool gone = 4;
+                  optional int32 maybe = 5; S was = 6; repeated string tags = 7; }
+                enum S { NEW = 0; SHIPPED = 1; } message I { string sku = 1; int64 n = 2; }""");
+
+        assertEquals("[100,100,'SHIPPED',0,false,null,'NEW',[]]",
+                cells("select cents, total, s, items[1].n, gone, maybe, was, tags from p"));
+        assertEquals("0", offsets("p", "gone = false and items.*.n = 0 and total = 100"));
+        assertFalse(read("p", "--decode").contains("gone"));
+    }
+
+    @Test
+    void olderJsonRecordsGetTheDefaultsOfNewProperties() throws IOException {
+        String schema = """
+                {"type":"object","additionalProperties":false,"properties":{"n":{"type":"number","connect.type":"bytes",
+                 "title":"org.apache.kafka.connect.data.Decimal","connect.parameters":{"scale":"1"}}%s}}""";
+        register("j-value", "j.json", schema.formatted(""));
+        fill("j", "{\"n\":0.1}\n{\"n\":0.2}\n", "--encode");
+        register("j-value", "j.json", schema.formatted(",\"open\":{\"type\":\"boolean\",\"default\":true}"));
+
+        assertEquals("[0.3]", cells("select sum(n) from j where open"));
+        assertEquals("01", offsets("j", "open = true"));
+    }
+
+    @Test
+    void eventsWithTheSameFieldsAreToldApart() throws IOException {
+        register("ledger-value", "ledger.avsc", """
+                {"type":"record","name":"Entry","fields":[{"name":"event","type":[
+                 {"type":"record","name":"In","fields":[{"name":"cents","type":"long"}]},
+                 {"type":"record","name":"Out","fields":[{"name":"cents","type":"long"}]}]}]}""");
+        fill("ledger", "{\"event\":{\"In\":{\"cents\":5}}}\n{\"event\":{\"Out\":{\"cents\":5}}}\n", "--encode");
+        register("moves-value", "moves.proto",
+                "syntax = \"proto3\"; message In { int32 cents = 1; } message Out { int32 cents = 1; }");
+        fill("moves", "{\"cents\":5}", "--encode");
+        ok("{\"cents\":5}", "produce", "moves", "--encode", "--message", "Out");
+
+        assertOnlySecondMatches("ledger", "event._type = 'Out' and event.cents = 5");
+        assertOnlySecondMatches("moves", "_type = 'Out'");
+        assertEquals("[0,5,'In'][1,5,'Out']", cells("select * exclude (_timestamp, _partition, _key) from moves"));
+        fill("ledger-again", sql("from ledger"), "--csv", "--schema", "ledger-value");
+        assertEquals(read("ledger", "--decode"), read("ledger-again", "--decode"));
+    }
+
+    @Test
+    void daysWithoutASchemaGetANotice() {
+        fill("bare", "{\"due\":20454}\n");
+
+        assertTrue(say("", "consume", "bare", "--from-beginning", "--exit", "--where", "due < 2026-01-01").err()
+                .contains("if they count days"));
+    }
+}
