@@ -34,13 +34,14 @@ class SchemaMeaningTest extends CommandsOnNode {
     static void write() throws IOException {
         register("cdc-value", "cdc.avsc", ROW.formatted("Timestamp"));
         fill("cdc", """
-                {"id":1,"made":"2026-03-01T14:00:00+05:00","a":{"s":"2026-03-01T10:00:00Z","due":20454,"days":[1],\
+                {"id":1,"made":"2026-03-01T14:00:00+05:00","a":{"s":"2026-03-01T10:00:00Z","due":20454,\
+                "days":[-2147472691],\
                 "ts":86400000,"ns":0,"t":3600000000,"tt":"10:00:00Z","tz":"2026-03-01T10:00:00Z","k":"DA==",\
                 "n":{"scale":1,"value":"Dw=="}}}""", "--encode");
         register("cdc-value", "cdc.avsc", ROW.formatted("MicroTimestamp"));
         ok("""
                 {"id":2,"made":"2026-03-01T13:00:00Z","a":{"s":"2026-03-01T10:00:00.000000005Z","due":20500,\
-                "days":[20500],"ts":9223372036825200000,"ns":5,"t":86400000000,"tt":"10:00:00.5Z",\
+                "days":[20500,-2147472692],"ts":9223372036825200000,"ns":5,"t":86400000000,"tt":"10:00:00.5Z",\
                 "tz":"2026-03-01T10:00:00.5Z","k":"DQ==","n":{"scale":0,"value":"Ag=="}}}""",
                 "produce", "cdc", "--encode");
     }
@@ -69,6 +70,8 @@ class SchemaMeaningTest extends CommandsOnNode {
                 "a.tz > '2026-03-01 10:00:00'", "made > '2026-03-01 12:00'", "a.s > '2026-03-01 10:00:00'",
                 "a.k > 1250", "a.n > 1.75", "a.n.scale = 0");
         assertEquals("1", offsets("cdc", "a.days.* > 2026-01-01"));
+        assertEquals("1", offsets("cdc", "a.days.* > 9999-01-01"));
+        assertEquals("[2]", cells("select id from cdc where a.days[-1] > now()"));
     }
 
     @Test
@@ -88,13 +91,16 @@ class SchemaMeaningTest extends CommandsOnNode {
                 select due from (select unnest(a) from cdc) where due in ('2026-01-01', '2027-01-01') => [20454]
                 with c(d) as (select a.due from cdc) from c where d < date '2026-01-01' + interval 1 day => [20454]
                 select id from cdc, unnest(a.days) u(d) where d between '2026-01-01' and current_date => [2]
-                select len(list_filter(a.days, lambda d: d > '2026-01-01')) from cdc => [0][1]
+                select len(list_filter(a.days, lambda d: d > '2026-01-01')) from cdc => [0][2]
                 select id from cdc where a.days[0] > '2026-01-01' and a.ts > a.due and made > a.tz => [2]
                 select id from cdc c where a.tz < (select max(a.tz) from cdc) and c.a.s < now() => [1]
                 select month(a.due), a.ts::date, hour(a.tz), a.due + 1 from cdc limit 1 => [1,'1970-01-02',10,20455]
                 select make_timestamp(a.ts)::date, least(made, a.tz) = made from cdc limit 1 => ['1970-01-02',true]
                 select year(a.due), count(*) from cdc group by year(a.due) order by year(a.due) => [2026,2]
                 select count(*) from cdc where made like '%T13%' and made < '2026-04' and a.tz > '2026-03' => [1]
+                select coalesce(a.due, today()) from cdc where a.due in (select date '2026-01-01') => ['2026-01-01']
+                select case a.due when '2026-01-01' then 1 end, a.due = '20454' from cdc limit 1 => [1,true]
+                select epoch_ms(a.ts // 1000)::date, now() - a.ts > '1 day' from cdc limit 1 => ['1970-01-02',true]
                 select sum(a.n), sum(a.k) from cdc => [3.5,2500]
                 select a.n, a->>'$.k' from cdc limit 1 => [1.5,'DA==']
                 select column_type from (describe select a.due from cdc order by made) => ['BIGINT']""");

@@ -13,6 +13,7 @@ import java.time.OffsetTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.registry.json.PlainJson;
@@ -56,6 +57,11 @@ public enum LogicalType {
     /// A date or a timestamp means an `Instant`, in UTC if it has no offset. A time of day means the `Duration` since
     /// midnight, because databases allow 24:00. A decimal means a `BigDecimal`.
     public enum Kind { DATE, TIMESTAMP, TIME_OF_DAY, DURATION, DECIMAL }
+
+    /// Debezium's count for PostgreSQL's timestamp `infinity`, in each unit. `-infinity` is below its negative.
+    public static final long INFINITE_COUNT = 9_223_372_036_825_200_000L;
+    /// The date `infinity` overflows in Debezium, in one way in a change and in others in a snapshot.
+    public static final List<Long> INFINITE_DAYS = List.of(-2_147_472_692L, -622_191_234L, -622_191_233L);
 
     /// PostgreSQL's limit. Arithmetic with a far larger scale would take minutes.
     private static final int SCALE_MAX = 16_383;
@@ -128,7 +134,10 @@ public enum LogicalType {
             if (value instanceof Map<?, ?> parts) return ofParts(parts);
             if (value instanceof String text && !isCount()) return ofText(text, scale);
             if (!isCount()) return kind == Kind.DECIMAL && value instanceof BigDecimal ? value : null;
-            Duration time = Duration.ofNanos(unitNanos).multipliedBy(Long.parseLong(String.valueOf(value)));
+            long count = Long.parseLong(String.valueOf(value));
+            if (kind == Kind.DATE && INFINITE_DAYS.contains(count)) return Instant.ofEpochMilli(INFINITE_COUNT);
+            if (kind == Kind.TIMESTAMP && Math.abs(count) >= INFINITE_COUNT) return Instant.ofEpochMilli(count);
+            Duration time = Duration.ofNanos(unitNanos).multipliedBy(count);
             return kind == Kind.DATE || kind == Kind.TIMESTAMP ? Instant.EPOCH.plus(time) : time;
         } catch (IllegalArgumentException | DateTimeException | ArithmeticException | IOException
                 | AvroRuntimeException _) {
@@ -213,7 +222,8 @@ public enum LogicalType {
             case Duration time when to.kind == from.kind -> to.spell(time);
             case null, default -> null;
         };
-        // The counts that stand for infinity are the same in each unit.
-        return count == null || count.unscaledValue().bitLength() >= Long.SIZE ? value : count;
+        if (count == null) return value;
+        return count.unscaledValue().bitLength() < Long.SIZE ? count
+                : BigDecimal.valueOf(count.signum() * INFINITE_COUNT);
     }
 }

@@ -100,17 +100,21 @@ record RandomConnectData(Random random) {
         };
     }
 
+    private static Object partsOf(Schema schema) {
+        return switch (schema.type()) {
+            case STRUCT -> schema.fields();
+            case ARRAY -> schema.valueSchema();
+            case MAP -> List.of(schema.keySchema(), schema.valueSchema());
+            default -> null;
+        };
+    }
+
     /// All that a schema or a value holds. Connect's own `equals` compares nested bytes by identity.
     static String described(Object part) {
         return switch (part) {
             case null -> "-";
             case Schema it -> described(Arrays.asList(it.type(), it.isOptional(), it.name(), it.version(), it.doc(),
-                    it.parameters(), it.defaultValue(), switch (it.type()) {
-                        case STRUCT -> it.fields();
-                        case ARRAY -> it.valueSchema();
-                        case MAP -> List.of(it.keySchema(), it.valueSchema());
-                        default -> null;
-                    }));
+                    it.parameters(), it.defaultValue(), partsOf(it)));
             case Field it -> it.name() + described(it.schema());
             case Struct it ->
                     described(it.schema().fields().stream().map(each -> it.getWithoutDefault(each.name())).toList());

@@ -180,13 +180,21 @@ final class NameScope {
         return origins.get(expression.parts());
     }
 
+    /// The origin of the one column that a subquery in an expression selects.
+    Origin originOfRows(SyntaxTree subquery) {
+        return Origin.common(within(subquery.child("subquery").child("node")).result.stream().map(Named::origin)
+                .toList());
+    }
+
     private Origin follow(SyntaxTree node) {
         List<SyntaxTree> children = node.list("children");
         return switch (node.text("type")) {
             case "COLUMN_REF" -> column(node.values("column_names").stream().map(String.class::cast).toList());
             case "STRUCT_EXTRACT", "ARRAY_EXTRACT" -> children.getLast().string() instanceof String name
                     ? originOf(children.getFirst()).field(name) : originOf(children.getFirst()).element();
-            case "OPERATOR_COALESCE" -> common(children.stream());
+            case "OPERATOR_COALESCE" ->
+                    children.stream().map(this::originOf).anyMatch(Origin::isTime) ? Origin.TIME
+                            : common(children.stream());
             case "CASE_EXPR" -> common(Stream.concat(Stream.of(node.child("else_expr")),
                     node.list("case_checks").stream().map(each -> each.child("then_expr"))));
             case "OPERATOR_CAST" -> {
@@ -194,9 +202,7 @@ final class NameScope {
                 yield TIME_TYPE.matcher(type).matches() ? Origin.TIME
                         : type.equalsIgnoreCase("interval") ? Origin.INTERVAL : Origin.UNKNOWN;
             }
-            case "SUBQUERY" -> node.text("subquery_type").equals("SCALAR")
-                    ? Origin.common(within(node.child("subquery").child("node")).result.stream().map(Named::origin)
-                            .toList()) : Origin.UNKNOWN;
+            case "SUBQUERY" -> node.text("subquery_type").equals("SCALAR") ? originOfRows(node) : Origin.UNKNOWN;
             default -> ofCall(node.function(), node.arguments());
         };
     }

@@ -4,19 +4,22 @@ import moldau.registry.format.LogicalType;
 
 /// The SQL that turns a value of a [LogicalType] into a time. `$1` stands for the value.
 final class TimeConversions {
-    /// Debezium writes PostgreSQL's infinite timestamps as counts near the limits of 64 bits.
-    private static final String UNLESS_INFINITE = "case when $1::bigint >= 9223372036825200000 then 'infinity'"
-            + " when $1::bigint <= -9223372036825200000 then '-infinity' else %s end";
+    private static final String UNLESS_INFINITE = "case when $1::bigint >= " + LogicalType.INFINITE_COUNT
+            + " then 'infinity' when $1::bigint <= -" + LogicalType.INFINITE_COUNT + " then '-infinity' else %s end";
     /// DuckDB would also take texts such as `1-2-3` and `epoch`, but no space before an offset.
     private static final String OF_TEXT = "case when regexp_matches($1, '^(\\+?\\d{4,6}-\\d\\d-\\d\\d|-?infinity$)')"
             + " then try_cast(replace(replace(ltrim($1, '+'), ' +', '+'), ' -', '-') as %s) end";
+
+    /// Earlier dates cannot be compared with timestamps. Only `-infinity` becomes one.
+    private static final int DAYS_MIN = -100_000_000;
 
     private TimeConversions() {}
 
     /// @param keepsNanos whether a timestamp gets a type with nanoseconds, which has fewer years and functions
     static String of(LogicalType type, boolean keepsNanos) {
         return switch (type) {
-            case EPOCH_DAYS -> "make_date($1::integer)";
+            case EPOCH_DAYS -> "if(list_contains(" + LogicalType.INFINITE_DAYS + ", $1::bigint), date 'infinity',"
+                    + " if($1::bigint < " + DAYS_MIN + ", date '-infinity', make_date($1::integer)))";
             case EPOCH_MILLIS -> UNLESS_INFINITE.formatted("make_timestamp($1::bigint * 1000)");
             case EPOCH_MICROS -> UNLESS_INFINITE.formatted("make_timestamp($1::bigint)");
             case EPOCH_NANOS -> UNLESS_INFINITE.formatted(

@@ -60,6 +60,12 @@ final class TimeRewriting {
             return copy.with("modifiers", List.of()).asSubquery(database).with("modifiers", parts.get("modifiers"));
         }
         if (node.text("type").startsWith("COMPARE_")) return comparison(node, copy, scope);
+        if (node.is("OPERATOR_COALESCE") && scope.originOf(node).isTime()) return comparison(node, copy, scope);
+        if (node.text("subquery_type").equals("ANY") && scope.originOfRows(node).isTime()
+                && isConverted(scope.originOf(node.child("child")))) {
+            String time = TimeConversions.of(scope.originOf(node.child("child")).spelling(), false);
+            return copy.with("child", filled(time, copy.child("child")).parts());
+        }
         if (node.is("OPERATOR_CAST") && scope.originOf(node).isTime()) {
             Origin from = scope.originOf(node.child("child"));
             if (from.spelling() == null || from.spelling() == LogicalType.TIMESTAMP_TEXT) return copy;
