@@ -3,12 +3,20 @@ package moldau.trials.nodes;
 import static moldau.trials.nodes.BrokerRemovalTest.moldau;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import moldau.broker.Vitals;
 import moldau.cli.terminal.Exit;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +59,50 @@ class DoctorOfClusterTest {
                     + ". Another broker responds"), outside);
             assertTrue(within.contains("warning  partitions: There are fewer replicas than min.insync.replicas"),
                     within);
+        }
+    }
+
+    @Test
+    void aGapFailsTheHealthCheckUntilItIsGivenUpWithAWarning() throws Exception {
+        int controller = FreePort.next();
+        int one = FreePort.next();
+        int other = FreePort.next();
+        try (var _ = RunningNode.controller(100, controller, dir.resolve("controller"), Map.of());
+                var first = broker(1, controller, FreePort.next(), one, one);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            try (var _ = broker(2, controller, FreePort.next(), other, other)) {
+                var forEver = Map.of("retention.ms", "-1");
+                admin.createTopics(List.of(new NewTopic("shared", Map.of(0, List.of(1, 2))).configs(forEver),
+                        new NewTopic("alone", Map.of(0, List.of(1))).configs(forEver))).all().get();
+                for (String topic : List.of("shared", "alone")) writeTwoSegments(first, topic);
+            }
+            first.stop();
+            for (String topic : List.of("shared", "alone")) {
+                Files.delete(dir.resolve("broker1/" + topic + "-0/00000000000000000000.log"));
+            }
+            first.start();
+            Vitals vitals = first.vitals();
+
+            while (!vitals.lastingFailures(1).toString().contains("alone-0 has lost the records")) Member.pause();
+            while (!vitals.ailments().toString().contains("shared-0 lacks offsets 0 to 0")) Member.pause();
+            String said = moldau(Exit.FAILED, first.bootstrap(), "doctor", "--timeout", "30");
+            assertTrue(said.contains("FAILED   logs of broker 1: shared-0 lacks"), said);
+
+            var noWait = new AlterConfigOp(new ConfigEntry("moldau.repair.wait.ms", "0"), AlterConfigOp.OpType.SET);
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(noWait)))
+                    .all().get();
+            while (!vitals.lastingFailures(1).toString().contains("shared-0 has lost the records")) Member.pause();
+            while (!vitals.ailments().isEmpty()) Member.pause();
+        }
+    }
+
+    /// A segment ends when a record is a week newer than its first.
+    private static void writeTwoSegments(RunningNode broker, String topic) throws Exception {
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", broker.bootstrap()),
+                new StringSerializer(), new StringSerializer())) {
+            for (long timestampMs : List.of(1L, System.currentTimeMillis())) {
+                producer.send(new ProducerRecord<>(topic, 0, timestampMs, "key", "value")).get();
+            }
         }
     }
 }
