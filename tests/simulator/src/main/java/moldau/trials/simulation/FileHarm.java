@@ -97,6 +97,10 @@ final class FileHarm {
     private void deleteByHand(List<DamagedReplica> all, Chance chance) {
         lose(all, chance, home -> {
             HandDeletion deletion = HandDeletion.drawn(chance);
+            // As in spoilIndexes, snapshots stay where they are the only trace of earlier batches.
+            boolean needsSnapshots = home.directory().name().startsWith(Accounts.NAME)
+                    || offsetOf(files(home, ".log").getFirst()) > 0;
+            if (needsSnapshots && deletion == HandDeletion.OLDEST_SEGMENTS) deletion = HandDeletion.OLDEST_LOG_FILES;
             stage.says("an operator deletes " + deletion + " of " + lost);
             deletion.apply(home.disk(), home.directory(), chance);
         });

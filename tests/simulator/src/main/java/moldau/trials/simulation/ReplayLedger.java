@@ -173,6 +173,8 @@ final class ReplayLedger implements Witness {
         LogFiles files = read(machine, partition);
         if (whole(files, live) == null || live.losses().firstGap() != null) return;
         Log replayed = Replays.log(live, files, partition.shard().wallMs());
+        // A follower that has just begun after the tier on a full disk owes its snapshot. A restart copies it again.
+        if (live.recoveryPoint() < live.startOffset() && replayed.tier().lacksPast()) return;
         String where = partition + " on " + machine;
         // In the wild shapes producers expire by the clock, and a replay brings them back until the next check.
         if (!stage.profile().shape().focus().isWild()) {

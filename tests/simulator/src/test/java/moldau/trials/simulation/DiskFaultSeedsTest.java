@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -20,18 +21,24 @@ class DiskFaultSeedsTest {
         LogLevels.ofProcess().silence();
     }
 
+    private static List<Map.Entry<String, Profile.Shape>> shapes(long seed) {
+        return List.of(Map.entry("quorum", Profile.Shape.QUORUM), Map.entry("changing", Profile.Shape.CHANGING),
+                Map.entry("tended", Profile.Shape.tended(seed)),
+                Map.entry("transacting", Profile.Shape.transacting(seed)),
+                Map.entry("undeleting", Profile.Shape.undeleting(seed)));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"DELETE_FILES", "DELETE_OPEN_FILES", "FAIL_SYNC"})
     void everyPromiseIsKept(FaultKind kind) {
         var broken = new ArrayList<String>();
         int left = Integer.getInteger("disk.seeds", 2);
         for (long seed = Long.getLong("disk.from", 0); left > 0; seed++) {
-            boolean isEverything = seed % 2 == 0;
-            Profile.Shape shape = isEverything ? Profile.Shape.everything(seed) : Profile.Shape.transacting(seed);
-            Plan plan = Plan.of(seed, Profile.drawn(seed, shape));
+            var shape = shapes(seed).get(Math.floorMod(seed, shapes(seed).size()));
+            Plan plan = Plan.of(seed, Profile.drawn(seed, shape.getValue()));
             if (!plan.has(kind) || plan.profile().storage().replicas() < 3) continue;
             Report report = Simulation.run(plan);
-            if (!report.held()) broken.add("--shape " + (isEverything ? "everything " : "transacting ") + report);
+            if (!report.held()) broken.add("--shape " + shape.getKey() + " " + report.toString().split("\n")[0]);
             if (!report.held() || report.reached().containsKey("fault " + kind.code())) left--;
         }
         assertEquals(List.of(), broken);
