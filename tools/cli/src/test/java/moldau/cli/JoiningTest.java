@@ -142,6 +142,7 @@ class JoiningTest {
         String third = start("c", "--join", first);
         until("3 voters", "quorum", "status", "-b", first);
         processes.getLast().destroyForcibly().waitFor();
+        until("2 of 3 nodes run", "cluster", "status", "-b", first);
 
         start("new", "--join", first, "--port", third.substring(third.indexOf(':') + 1));
         assertTrue(read(folder.resolve("new/said")).contains("node 3 had the address " + third));

@@ -106,7 +106,13 @@ public record DataDirectory(
     OpeningHints hintsOfVanished(TopicPartition name, long nowMs) {
         boolean wasHere = inventory.recoveryPoints().containsKey(name) || inventory.highWatermarks().containsKey(name);
         boolean hasVanished = wasHere && !noted.isForgotten(name) && !inventory.live().contains(name);
-        return hasVanished ? inventory.hints(name, nowMs) : null;
+        return hasVanished && (inventory.isClean() || !wasDeleted(name)) ? inventory.hints(name, nowMs) : null;
+    }
+
+    /// After a crash, the checkpoints can still name a log that the broker itself had just deleted.
+    private boolean wasDeleted(TopicPartition name) {
+        return inventory.kept().stream().anyMatch(each -> each.partition().equals(name))
+                || inventory.deleting().stream().anyMatch(each -> LogName.parse(each.name()).partition().equals(name));
     }
 
     /// What to open a found log with.

@@ -249,9 +249,7 @@ public final class LogOpener {
         } else {
             strays.setUnfinishedCopyAside(wanted, directory);
         }
-        // After a crash, the checkpoints of a new partition's name can still be those of a deleted topic.
-        boolean mayHaveVanished = !found && (wanted.counts() || directory.inventory().isClean());
-        OpeningHints ofLost = mayHaveVanished ? directory.hintsOfVanished(wanted.name(), nowMs) : null;
+        OpeningHints ofLost = found ? null : directory.hintsOfVanished(wanted.name(), nowMs);
         if (found && !directory.disk().exists(LogName.live(wanted.name())) && directory.isMounted(wanted.name())) {
             ofLost = directory.hints(wanted.name(), nowMs);
             places.madeWay(wanted.name(), directory);

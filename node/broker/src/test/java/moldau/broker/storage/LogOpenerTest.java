@@ -248,7 +248,7 @@ class LogOpenerTest {
     @Test
     void aLogThatHasVanishedAfterACrashIsReportedAsLost() {
         new Logs(disk(A)).write(Logs.Checkpoint.HIGH_WATERMARK, Map.of(NAME, 50L));
-        Losses losses = new Start().open(TOPIC, id(A), true).log().losses();
+        Losses losses = new Start().open(TOPIC, A).log().losses();
         losses.leads();
         assertEquals(50, losses.takeLost().getFirst().endOffset());
     }
