@@ -8,13 +8,14 @@ import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
 
 /// Finds the first delayed job in a range of a log.
-final class DelayedJobSearch {
+final class DelayedJobSearch implements JobScan.Visitor {
     private final Partition partition;
     private final Wanted wanted;
     private final long end;
     private final Guard guard;
     private final Consumer<Result> done;
     private RecordTraits found;
+    private int piecesLeft = Integer.MAX_VALUE;
 
     /// Jobs whose delivery time lies between these two times.
     record Wanted(Scheduling scheduling, long dueAfterMs, long dueBeforeMs) {}
@@ -31,13 +32,26 @@ final class DelayedJobSearch {
         this.done = done;
     }
 
+    /// Lets the search end without a job if no record among the first `bytes` has a delivery time.
+    DelayedJobSearch unlessNoHeaderIn(int bytes) {
+        piecesLeft = bytes / JobScan.PIECE_BYTES;
+        return this;
+    }
+
     void from(long offset) {
         LongConsumer ended = at -> done.accept(new Result(at, found));
         if (wanted.scheduling.notBeforeHeader().isEmpty()) ended.accept(end);
-        else new JobScan(partition, wanted.scheduling, end, guard, (job, _) -> continuesAfter(job), ended).from(offset);
+        else new JobScan(partition, wanted.scheduling, end, guard, this, ended).from(offset);
     }
 
-    private boolean continuesAfter(RecordTraits job) {
+    @Override
+    public boolean wantsAnotherPiece() {
+        return piecesLeft-- > 0;
+    }
+
+    @Override
+    public boolean visit(RecordTraits job, long timestampMs) {
+        if (job.notBeforeMs() > 0) piecesLeft = Integer.MAX_VALUE;
         if (job.notBeforeMs() > Math.max(0, wanted.dueAfterMs) && job.notBeforeMs() < wanted.dueBeforeMs) found = job;
         return found == null;
     }

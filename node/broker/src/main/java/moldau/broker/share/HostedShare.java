@@ -276,7 +276,8 @@ final class HostedShare implements Requester {
     private void warnOfInvalidTime(long offset) {
         if (!context.troubles().isDue(key.group())) return;
         LOG.warn("Share group {} delivers offset {} of {} immediately: its header {} is not a time such as"
-                + " 1767225600000 or 2026-01-01T00:00:00Z", Printable.escape(key.group()), offset, partition,
+                + " 1767225600000 (milliseconds, and not seconds) or 2026-01-01T00:00:00Z",
+                Printable.escape(key.group()), offset, partition,
                 Printable.escape(terms().rules().scheduling().notBeforeHeader()));
     }
 

@@ -22,7 +22,7 @@ import moldau.wire.batch.Records;
 /// Reads the jobs in a range of a log, on the disk or in the tier. It reads a piece at a time on `Work`, because old
 /// records are seldom in the page cache.
 final class JobScan {
-    private static final int PIECE_BYTES = 256 << 10;
+    static final int PIECE_BYTES = 256 << 10;
     private static final long TIER_PAUSE_MS = 50;
     private static final int TIER_PAUSES_MAX = 600;
 

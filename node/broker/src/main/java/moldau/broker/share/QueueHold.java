@@ -9,6 +9,7 @@ import moldau.broker.partition.Partition;
 import moldau.log.LogSettings;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.RecordTraits;
+import moldau.state.share.Scheduling;
 import moldau.state.share.ShareStateResult;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 final class QueueHold {
     private static final Logger LOG = LoggerFactory.getLogger(QueueHold.class);
     /// Workers have at least so long to take a job that has become due.
-    private static final long GRACE_MS = Duration.ofHours(1).toMillis();
+    static final long GRACE_MS = Duration.ofHours(1).toMillis();
     /// A later time is a mistake, such as microseconds in place of milliseconds, and must not fill the disk.
     private static final long DELAY_MS_MAX = Duration.ofDays(3_653).toMillis();
 
@@ -48,8 +49,18 @@ final class QueueHold {
 
     /// Whether a group may have unfinished records before `end`. That is assumed if the coordinator returned an error.
     static boolean mayNeed(ShareStateResult progress, long end) {
-        boolean hasSubscribed = progress.stateEpoch() > 0 || progress.progress().start() >= 0;
-        return progress.isRefusal() || hasSubscribed && progress.progress().start() < end;
+        return progress.isRefusal() || hasSubscribed(progress) && progress.progress().start() < end;
+    }
+
+    static boolean hasSubscribed(ShareStateResult progress) {
+        return progress.stateEpoch() > 0 || progress.progress().start() >= 0;
+    }
+
+    /// The jobs that retention has to leave in the partition at this moment.
+    static DelayedJobSearch.Wanted wanted(Partition partition, Scheduling scheduling) {
+        long wallMs = partition.shard().wallMs();
+        long dueAfterMs = wallMs - keptMs(partition.log().settings());
+        return new DelayedJobSearch.Wanted(scheduling, dueAfterMs, wallMs + DELAY_MS_MAX);
     }
 
     /// @param found gets the offset before which this group needs no record
@@ -61,13 +72,12 @@ final class QueueHold {
             retriesUntilWallMs = hasRetries ? wallMs + rules.backoffsMs() + GRACE_MS : 0;
             retriesEnd = hasRetries ? expiredEnd : 0;
         }
-        long dueAfterMs = wallMs - keptMs();
+        DelayedJobSearch.Wanted wanted = wanted(partition, rules.scheduling());
         if (wallMs < retriesUntilWallMs) {
             found.accept(start);
-        } else if (job != null && job.notBeforeMs() > dueAfterMs) {
+        } else if (job != null && job.notBeforeMs() > wanted.dueAfterMs()) {
             found.accept(Math.max(start, job.offset()));
         } else {
-            var wanted = new DelayedJobSearch.Wanted(rules.scheduling(), dueAfterMs, wallMs + DELAY_MS_MAX);
             new DelayedJobSearch(partition, wanted, expiredEnd, guard, result -> {
                 job = result.job();
                 searchedEnd = result.end();
@@ -91,8 +101,7 @@ final class QueueHold {
     }
 
     /// How long a job stays after its time. A size limit protects the disk, so it is exceeded as briefly as can be.
-    private long keptMs() {
-        LogSettings settings = partition.log().settings();
+    private static long keptMs(LogSettings settings) {
         return settings.retentionBytes() >= 0 ? GRACE_MS : Math.max(GRACE_MS, settings.retentionMs());
     }
 

@@ -23,6 +23,8 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     private static final int TIME_BYTES_MAX = 64;
     /// So many digits always fit into a long.
     private static final int DIGITS_MAX = 18;
+    /// As milliseconds this is a day in 1973, and as seconds it is thousands of years ahead.
+    private static final long EPOCH_SECONDS_MAX = 100_000_000_000L;
     /// The constants of the FNV-1a hash.
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
@@ -107,7 +109,9 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
             if (!each.key().equalsIgnoreCase(scheduling.notBeforeHeader())) continue;
             if (each.value() == null) break;
             OptionalLong time = time(each.value());
-            if (time.isEmpty()) unreadable.accept(at.offset());
+            // Zero is a usual way to say "at once". Other small numbers are seconds, or a delay in place of a time.
+            boolean isTooSmall = time.orElse(0) > 0 && time.orElse(0) < EPOCH_SECONDS_MAX;
+            if (time.isEmpty() || isTooSmall) unreadable.accept(at.offset());
             return Math.max(Batch.NO_TIMESTAMP, time.orElse(Batch.NO_TIMESTAMP));
         }
         return Batch.NO_TIMESTAMP;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import moldau.state.share.RecordTraits;
@@ -14,11 +15,26 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Codec;
 import moldau.wire.batch.Compression;
 import moldau.wire.batch.Head;
+import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
 
 class TraitsReaderTest {
     private static final long NEW_YEAR_MS = 1_767_225_600_000L;
+
+    @Test
+    void aTimeInSecondsIsReportedAndZeroIsNot() {
+        var reported = new ArrayList<Long>();
+        try (var builder = new BatchBuilder(); var records = new Records()) {
+            for (long each : List.of(0L, NEW_YEAR_MS / 1000, NEW_YEAR_MS)) {
+                builder.append(0, null, new byte[0], List.of(Header.of("at", "" + each)));
+            }
+            var jobs = new TraitsReader(new Scheduling(0, 0, "at", false, -1), 0, reported::add)
+                    .of(new Batch().wrap(builder.build(Head.DEFAULT)), records);
+            for (int offset = 0; offset < 3; offset++) jobs.from(offset);
+        }
+        assertEquals(List.of(1L), reported);
+    }
 
     @Test
     void aTimeIsReadAsProgramsWriteIt() {

@@ -64,6 +64,36 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
         assertEquals(3, earliest());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"retention.ms=5000", "retention.bytes=0",
+        "retention.ms=15000 remote.storage.enable=true local.retention.ms=2000"})
+    void retentionWaitsForTheFirstWorker(String settings) {
+        beginWithoutWorker(settings, "moldau.share.not.before.header=at");
+        universe.run(2 * SECOND);
+        send(0, "expires");
+        long dueMs = clients.clock().wallMs() + DELAY_MS;
+        send(dueMs, "reminder");
+        universe.run(30 * SECOND);
+        assertEquals(1, earliest());
+
+        letTheFollowerLead();
+        startWorker();
+        assertEquals(List.of(), workUntil(dueMs));
+        assertEquals(List.of(1L), workUntil(dueMs + 20_000));
+        assertEquals(2, earliest());
+    }
+
+    @Test
+    void aTopicThatNeverGetsAWorkerExceedsItsSizeLimitForAnHour() {
+        beginWithoutWorker("retention.bytes=0", "moldau.share.not.before.header=at");
+        universe.run(2 * SECOND);
+        send(clients.clock().wallMs() + Duration.ofDays(300).toMillis(), "departure");
+        universe.run(3_590 * SECOND);
+        assertEquals(0, earliest());
+        universe.run(20 * SECOND);
+        assertEquals(1, earliest());
+    }
+
     @Test
     void aTimeInMicrosecondsDoesNotStopRetention() {
         begin("retention.ms=5000", "moldau.share.not.before.header=at");
@@ -115,6 +145,11 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
 
     /// Starts two brokers with a replica each, and a worker.
     private void begin(String topicSettings, String groupSetting) {
+        beginWithoutWorker(topicSettings, groupSetting);
+        startWorker();
+    }
+
+    private void beginWithoutWorker(String topicSettings, String groupSetting) {
         start(1 << 20);
         startSecondBroker(Map.of());
         ask(IncrementalAlterConfigsRequest.DEFAULT.withResources(List.of(new IncrementalAlterConfigsRequest.Resource(
@@ -126,6 +161,9 @@ class DelayedJobsKeptTest extends TieredNodeFixture {
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(2, 1)))));
         producer = Producer.open(clients, Map.of("bootstrap.servers", "node:9092", "linger.ms", "50"));
         producer.learn(TOPIC);
+    }
+
+    private void startWorker() {
         worker = new ShareWorker<>(clients, Map.of("bootstrap.servers", "node:9092", "group.id", GROUP),
                 (_, _, at, _) -> at.offset(), () -> { });
         worker.subscribe(List.of(TOPIC));
