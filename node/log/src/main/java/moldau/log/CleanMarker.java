@@ -3,6 +3,7 @@ package moldau.log;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.base.Disk;
 import moldau.base.Path;
 
@@ -16,8 +17,8 @@ import moldau.base.Path;
 final class CleanMarker {
     static final Path PATH = Path.ROOT.child(".kafka_cleanshutdown");
     private static final long UNKNOWN_EPOCH = -1;
-    private static final Pattern TEXT =
-        Pattern.compile("\\s*\\{\\s*\"version\"\\s*:\\s*0\\s*,\\s*\"brokerEpoch\"\\s*:\\s*(-?[0-9]{1,18})\\s*}\\s*");
+    private static final Pattern TEXT = Pattern.compile(
+        "\\s*\\{\\s*\"version\"\\s*:\\s*0\\s*,\\s*\"brokerEpoch\"\\s*:\\s*(-?" + Digits.LONG + ")\\s*}\\s*");
 
     private CleanMarker() {}
 

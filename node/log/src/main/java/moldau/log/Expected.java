@@ -26,25 +26,20 @@ final class Expected {
         return end;
     }
 
-    /// Whether it begins where the one before ended.
+    /// Whether it begins where the one before ended. A compressed legacy message does not say where it begins.
     boolean isNext(Batch batch) {
-        return first(batch) == offset && isPossible(batch);
+        return (batch.baseOffset() == offset || batch.wrapsMessages()) && isPossible(batch);
     }
 
     /// As above, or behind a gap, as compaction leaves them, perhaps before the topic was given another policy.
     boolean isPossible(Batch batch) {
-        return first(batch) >= offset && batch.lastOffset() >= batch.baseOffset() && batch.nextOffset() <= end
+        return batch.baseOffset() >= offset && batch.lastOffset() >= batch.baseOffset() && batch.nextOffset() <= end
             && isOfItsEpoch(batch);
     }
 
     private boolean isOfItsEpoch(Batch batch) {
         int epoch = epochs.at(batch.baseOffset());
         return epoch < 0 || batch.leaderEpoch() < 0 || batch.leaderEpoch() == epoch;
-    }
-
-    /// Of a legacy batch the header says the last.
-    private static long first(Batch batch) {
-        return batch.isLegacy() ? batch.lastOffset() : batch.baseOffset();
     }
 
     void saw(Batch batch) {

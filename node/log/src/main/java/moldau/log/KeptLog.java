@@ -3,6 +3,7 @@ package moldau.log;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -31,7 +32,7 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
     private static final String NOTE = "moldau-deleted";
     private static final String FORMAT =
             "version: 0\nrecovery_point: %s\nstart_offset: %s\nhigh_watermark: %s\nclean_end: %s\n";
-    private static final Pattern TEXT = Pattern.compile(FORMAT.replace("%s", "(\\d{1,18})"));
+    private static final Pattern TEXT = Pattern.compile(FORMAT.replace("%s", "(" + Digits.LONG + ")"));
     private static final OffsetInName START_WHEN_FULL = new OffsetInName(NOTE + "-start-offset-");
     private static final OffsetInName CLEAN_END_WHEN_FULL = new OffsetInName(NOTE + "-clean-end-");
 

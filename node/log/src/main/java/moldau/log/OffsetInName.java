@@ -3,6 +3,7 @@ package moldau.log;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -24,7 +25,7 @@ final class OffsetInName {
     OffsetInName(String prefix, String suffix) {
         this.prefix = prefix;
         this.suffix = suffix;
-        this.name = Pattern.compile(Pattern.quote(prefix) + "\\d{1,18}" + Pattern.quote(suffix));
+        this.name = Pattern.compile(Pattern.quote(prefix) + Digits.LONG + Pattern.quote(suffix));
     }
 
     /// @return [#NONE] if the directory has no such file

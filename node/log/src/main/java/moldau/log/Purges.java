@@ -75,7 +75,7 @@ public final class Purges {
         try {
             for (Batches all = new Batches().over(fetched); all.next(); next = all.batch().nextOffset()) {
                 Batch batch = all.batch();
-                if (batch.isLegacy()) continue;
+                if (batch.wrapsMessages()) continue;
                 if (batch.baseOffset() > next) missingEnd = batch.baseOffset();
                 if (batch.recordCount() <= batch.lastOffsetDelta() && batch.isIntact()) missingEnd = batch.nextOffset();
             }

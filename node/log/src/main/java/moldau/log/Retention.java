@@ -161,13 +161,22 @@ public final class Retention {
             int size = segment.size(bench);
             boolean below = end <= log.startOffset() && !isActive;
             boolean tooMuch = isSized && excess >= size;
-            boolean goes = below || tooMuch
-                    || ages && knowsAge(count) && nowMs - segment.newestMs(bench) > settings.retentionMs();
+            boolean goes = below || tooMuch || ages && isTooOld(count, nowMs);
             if (!goes) break;
             excess -= size;
             count++;
         }
         return count;
+    }
+
+    /// An empty segment has only its file's time, which is recent on a new replica. It goes with the next one at the
+    /// latest.
+    private boolean isTooOld(int i, long nowMs) {
+        Segment segment = segments.get(i);
+        if (!knowsAge(i)) return false;
+        if (nowMs - segment.newestMs(bench) > settings.retentionMs()) return true;
+        boolean hasNext = i + 1 < Math.min(segments.count(), Segments.RETIRED_PER_TURN);
+        return hasNext && segment.size(bench) == 0 && !segment.isLost() && isTooOld(i + 1, nowMs);
     }
 
     /// Of a tiered log: how many closed segments, from the first on, are below its start, or are in the tier and

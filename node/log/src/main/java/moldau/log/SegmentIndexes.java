@@ -31,6 +31,8 @@ public final class SegmentIndexes {
     }
 
     public void note(Batch batch) {
+        // Compaction can join pieces across a gap that no entry reaches over. A search walks on from the last entry.
+        if (batch.lastOffset() - baseOffset > Integer.MAX_VALUE) return;
         if (batch.maxTimestamp() > newestMs) {
             newestMs = batch.maxTimestamp();
             newestOffset = batch.lastOffset();

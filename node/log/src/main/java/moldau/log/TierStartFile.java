@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -27,7 +28,7 @@ final class TierStartFile {
     private static final OffsetInName WHEN_FULL = new OffsetInName(NAME + "-");
     private static final String IGNORED = "moldau-ignored-start-";
     private static final String HEAD = "version: 0\nstart_offset: ";
-    private static final Pattern TEXT = Pattern.compile(HEAD + "(\\d{1,18})\n");
+    private static final Pattern TEXT = Pattern.compile(HEAD + "(" + Digits.LONG + ")\n");
 
     private TierStartFile() {}
 

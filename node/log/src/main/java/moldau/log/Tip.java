@@ -252,7 +252,7 @@ final class Tip {
         // What a leader's log lacks before this batch is missing within a segment, not between two: there
         // a recovery would take it for lost.
         boolean reaches = end - nextOffset <= Integer.MAX_VALUE;
-        return rollTo(reaches ? nextOffset : baseOffset, nowMs);
+        return rollTo(reaches ? nextOffset : Math.max(nextOffset, first.firstOffset(baseOffset)), nowMs);
     }
 
     private boolean isIndexFull(Segment active) {
@@ -331,7 +331,9 @@ final class Tip {
             Segment next = new Segment(log.directory(), baseOffset, true, nowMs);
             next.create(bench);
             if (log.settings().preallocates()) preallocate(next, active);
-            if (written == 0) removeEmpty(active);
+            // An empty segment stays before a gap that is too wide for its indexes. It holds the log's start, and its
+            // seal tells a recovery that nothing is lost there.
+            if (baseOffset < active.baseOffset) removeEmpty(active);
             else active.seal(bench, baseOffset);
             begin(next);
             log.snapshots.prune(bench.disk, segments);
@@ -358,8 +360,7 @@ final class Tip {
 
     private void removeEmpty(Segment active) {
         List<Path> files = new ArrayList<>(3);
-        // Its seal names the empty segment as the next one.
-        if (segments.count() > 1) segments.get(segments.count() - 2).unseal(log.bench());
+        assert isEmpty() : segments.count() + " segments";
         active.retire(log.bench(), files);
         segments.removeLast();
         new Removal(log.bench().disk, files, 0).run();

@@ -142,7 +142,7 @@ final class PartitionRestore {
 
     private void leaveOut(Batch batch) {
         if (isTruncated || batch.isControl()) return;
-        if (batch.maxTimestamp() <= untilMs) earlyRecordsLeftOut += batch.recordCount();
+        if (batch.maxTimestamp() <= untilMs) earlyRecordsLeftOut += batch.wrapsMessages() ? 1 : batch.recordCount();
     }
 
     private void take(Batch batch) {
@@ -194,8 +194,8 @@ final class PartitionRestore {
     /// @return false if the batch has no such record
     private boolean cut(Batch batch) {
         try (var records = new Records(); var builder = new BatchBuilder()) {
-            builder.begin(batch.isLegacy() ? position : batch.baseOffset());
-            records.over(batch);
+            Head head = Head.of(batch, Compression.NONE).withBaseOffset(records.over(batch).baseOffset());
+            builder.begin(head.baseOffset());
             while (records.next()) {
                 if (records.offset() < position) continue;
                 if (records.timestamp() <= untilMs || records.offset() < earlierEnd) {
@@ -206,7 +206,7 @@ final class PartitionRestore {
                 end = records.offset();
                 assert end >= position : name + " is cut at " + end + ", below what was sent";
                 if (builder.count() > 0) {
-                    add(new Batch().wrap(builder.build(Head.of(batch, Compression.NONE), end - 1)));
+                    add(new Batch().wrap(builder.build(head, end - 1)));
                     position = end;
                 }
                 while (records.next()) if (records.timestamp() <= untilMs) earlyRecordsLeftOut++;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import moldau.base.Digits;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
@@ -91,7 +92,7 @@ final class TopicReading implements AutoCloseable {
             for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
             return;
         }
-        boolean isOffset = from.matches("\\d{1,18}");
+        boolean isOffset = from.matches(Digits.LONG);
         Map<Integer, Long> cursor = isOffset || from.equals("earliest") ? Map.of() : parse(from);
         Map<TopicPartition, Long> firsts = admin.offsets(partitions, Admin.EARLIEST);
         for (TopicPartition each : partitions) {
@@ -125,7 +126,7 @@ final class TopicReading implements AutoCloseable {
     private static Map<Integer, Long> parse(String cursor) {
         var offsets = new TreeMap<Integer, Long>();
         for (String each : cursor.split(",", -1)) {
-            if (!each.matches("\\d{1,9}:\\d{1,18}")) {
+            if (!each.matches("\\d{1,9}:" + Digits.LONG)) {
                 throw new IllegalArgumentException("offset must be earliest, latest, a number, or pairs of partition"
                         + " and offset such as 0:17,1:4");
             }

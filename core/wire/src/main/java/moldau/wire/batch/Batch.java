@@ -246,6 +246,24 @@ public final class Batch {
         return baseOffset;
     }
 
+    /// Whether this is a compressed legacy message, whose [#baseOffset] is that of its last record.
+    public boolean wrapsMessages() {
+        return isLegacy() && recordCount < 0;
+    }
+
+    /// As [#baseOffset], but also right if the batch [#wrapsMessages]. Such a batch is unpacked for it, so all of it
+    /// must be in the buffer.
+    ///
+    /// @param otherwise the result if it cannot be unpacked, which those who read its records report
+    public long firstOffset(long otherwise) {
+        if (!wrapsMessages()) return baseOffset;
+        try (var records = Records.withinHeap()) {
+            return records.over(this).baseOffset();
+        } catch (Malformed _) {
+            return otherwise;
+        }
+    }
+
     /// Last offset of the range, whether or not a record has it.
     public long lastOffset() {
         return baseOffset + lastOffsetDelta;

@@ -2,6 +2,7 @@ package moldau.wire.mirror;
 
 import java.util.List;
 import java.util.function.UnaryOperator;
+import moldau.base.Digits;
 
 /// What the settings of a mirrored topic say about its mirror.
 ///
@@ -72,7 +73,7 @@ public record TopicMirror(
     /// Returns the offset below which the source had no records when the mirror took up the topic.
     public long start(int partition) {
         String text = partition < starts.size() ? starts.get(partition) : "";
-        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+        return text.matches(Digits.LONG) ? Long.parseLong(text) : 0;
     }
 
     /// Returns where the source's partition ended when the mirror took up the topic; 0 if that is not known. A copy
@@ -80,7 +81,7 @@ public record TopicMirror(
     public long firstEnd(int partition) {
         String prefix = partition + ":";
         return starts.stream().filter(each -> each.startsWith(prefix)).map(each -> each.substring(prefix.length()))
-                .filter(each -> each.matches("\\d{1,18}")).mapToLong(Long::parseLong).findFirst().orElse(0);
+                .filter(each -> each.matches(Digits.LONG)).mapToLong(Long::parseLong).findFirst().orElse(0);
     }
 
     public boolean accepts(int partition, String remedy) {

@@ -121,7 +121,7 @@ public final class StoredBatches {
                         batches = fetch(next).batches();
                     } else if (batches.batch().lastOffset() >= next) {
                         next = batches.batch().nextOffset();
-                        return batches.batch().baseOffset() < end ? batches.batch() : null;
+                        return next <= end || batches.batch().firstOffset(from) < end ? batches.batch() : null;
                     }
                 }
                 return null;

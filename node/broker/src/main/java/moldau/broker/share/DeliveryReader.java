@@ -187,7 +187,7 @@ final class DeliveryReader {
     }
 
     private void offer(Batch batch, long next) {
-        long first = batch.isLegacy() ? next : batch.baseOffset();
+        long first = batch.firstOffset(next);
         if (batch.isControl()) {
             acquisition.offerMarker(batch.lastOffset());
         } else if (!traits.scheduling().readsRecords()) {

@@ -42,13 +42,14 @@ public record RemoteRun(long from, long to, ByteBuffer batches, List<AbortedTran
         return ByteBuffer.allocate(batches.remaining()).put(batches.duplicate()).flip();
     }
 
-    /// Returns one empty batch, which moves a consumer past offsets that have no records.
+    /// Returns one empty batch, which moves a consumer past offsets that have no records. A batch spans at most 2^31
+    /// offsets, so it stands at the end of a wider gap.
     public static RemoteRun gap(long from, long to, int epoch) {
-        long end = Math.min(to, from + Integer.MAX_VALUE);
+        long base = Math.max(from, to - Integer.MAX_VALUE);
         try (var builder = new BatchBuilder()) {
-            builder.begin(from);
-            ByteBuffer built = builder.build(Head.DEFAULT.withBaseOffset(from).withLeaderEpoch(epoch), end - 1);
-            return new RemoteRun(from, end, ByteBuffer.allocate(built.remaining()).put(built).flip(), List.of());
+            builder.begin(base);
+            ByteBuffer built = builder.build(Head.DEFAULT.withBaseOffset(base).withLeaderEpoch(epoch), to - 1);
+            return new RemoteRun(from, to, ByteBuffer.allocate(built.remaining()).put(built).flip(), List.of());
         }
     }
 }

@@ -3,6 +3,7 @@ package moldau.cli.kafka;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import moldau.base.Digits;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Failure;
 
@@ -29,7 +30,7 @@ final class ConsoleConsumerChecks {
     private static void offset(Arguments given) {
         String offset = given.get("--offset", "latest");
         boolean isWord = offset.equalsIgnoreCase("earliest") || offset.equalsIgnoreCase("latest");
-        if (isWord || offset.matches("\\d{1,18}")) return;
+        if (isWord || offset.matches(Digits.LONG)) return;
         throw given.grammar().misused("--offset must be earliest, latest or a non-negative number, not '" + offset
                 + "'.");
     }

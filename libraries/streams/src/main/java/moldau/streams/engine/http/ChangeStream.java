@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import moldau.base.Digits;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -66,7 +67,7 @@ final class ChangeStream {
     }
 
     private static List<Long> offsets(String id) {
-        if (id == null || !id.matches("\\d{1,18}(-\\d{1,18})*")) return List.of();
+        if (id == null || !id.matches(Digits.LONG + "(-" + Digits.LONG + ")*")) return List.of();
         return Arrays.stream(id.split("-")).map(Long::valueOf).toList();
     }
 

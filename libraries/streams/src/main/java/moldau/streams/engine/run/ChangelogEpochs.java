@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -23,7 +24,7 @@ import moldau.streams.engine.run.LeaderEpochs.Mark;
 /// A task with state on disk saves the epochs in `<task>/moldau-epochs`, as `<changelog> <epoch>[:<offset>]`.
 final class ChangelogEpochs {
     private static final String FILE = "moldau-epochs";
-    private static final Pattern VALUE = Pattern.compile("(\\d{1,9})(?::(\\d{1,18}))?");
+    private static final Pattern VALUE = Pattern.compile("(\\d{1,9})(?::(" + Digits.LONG + "))?");
     /// The offset that marks an epoch as valid for all records of the store.
     private static final long ALL = Long.MAX_VALUE;
     private static final Mark NONE = new Mark(ALL, LeaderEpochs.UNKNOWN);
