@@ -5,6 +5,7 @@
 #   tests/system/benchmarks/soak.sh PREVIOUS [MINUTES [SECONDS [SEED]]]
 #
 # PREVIOUS is a built clone or an unpacked package. The defaults are 60 minutes, a fault every 60 seconds, and seed 1.
+# With an even seed, the cluster begins with a generated past.
 set -eu
 if [ $# -lt 1 ] || [ $# -gt 4 ] || [ ! -x "$1/moldau" ]; then
   echo "usage: $0 PREVIOUS [MINUTES [SECONDS [SEED]]], where the directory PREVIOUS has the script moldau" >&2

@@ -74,7 +74,7 @@ public final class MutantHunt {
 
     private Broken firstBroken(Runner runner, String... seeds) throws IOException {
         var args = new ArrayList<>(List.of("swarm", "--shrink", "no", "--shape", header.get("shape"),
-                "--without", header.getOrDefault("without", "")));
+                "--without", header.getOrDefault("without", ""), "--past", header.getOrDefault("past", "no")));
         args.addAll(List.of(seeds));
         Matcher line = BROKEN.matcher(runner.run(args));
         if (!line.find()) return null;

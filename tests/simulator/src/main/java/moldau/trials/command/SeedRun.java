@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.trials.mirroring.MirrorTrial;
+import moldau.trials.past.ClusterPast;
 import moldau.trials.simulation.Fault;
 import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Report;
@@ -62,12 +63,21 @@ record SeedRun(long seed, NamedShape shape, Options options) {
     /// @throws IllegalArgumentException if the shape has none
     Plan plan() {
         if (!shape.hasPlan()) throw new IllegalArgumentException("the faults of the shape " + shape + " are fixed");
-        Plan plan = shape.plan(seed);
+        Plan plan = shape.plan(seed).withPast(hasPast());
         // A kind that was thought of later changes what becomes of a seed, so a recorded seed may leave it out.
         Set<String> kinds = listed("without").collect(Collectors.toSet());
         plan = plan.withFaults(plan.faults().stream().filter(each -> !kinds.contains(each.kind().code())).toList());
         if (!options.has("faults")) return plan;
         return plan.keeping(listed("faults").map(Integer::valueOf).collect(Collectors.toSet()));
+    }
+
+    private boolean hasPast() {
+        return switch (options.text("past", "")) {
+            case "" -> ClusterPast.isDrawn(seed);
+            case "yes" -> true;
+            case "no" -> false;
+            default -> throw new IllegalArgumentException("--past takes yes or no");
+        };
     }
 
     private Stream<String> listed(String option) {
@@ -80,7 +90,7 @@ record SeedRun(long seed, NamedShape shape, Options options) {
             TwinTrial.Comparison it = shape == NamedShape.TWINS ? TwinTrial.run(seed) : PlannedTrial.run(seed);
             return new Result(it.invariant(), it.what(), it.nanos(), it.events(), it.fingerprint(), it.reached(), null);
         }
-        MirrorTrial.Outcome outcome = MirrorTrial.run(seed);
+        MirrorTrial.Outcome outcome = hasPast() ? MirrorTrial.runWithPast(seed) : MirrorTrial.run(seed);
         return new Result(outcome.invariant(), outcome.cause() == null ? "" : outcome.cause().toString(),
                 outcome.nanos(), 0, outcome.fingerprint(), outcome.reached(), null);
     }
@@ -88,7 +98,7 @@ record SeedRun(long seed, NamedShape shape, Options options) {
     /// The command that repeats it.
     String command() {
         var command = new StringBuilder(String.format("./moldau simulate run 0x%x --shape %s", seed, shape));
-        for (String each : List.of("without", "faults")) {
+        for (String each : List.of("without", "faults", "past")) {
             String value = options.text(each, "");
             if (!value.isEmpty()) command.append(" --").append(each).append(' ').append(value);
         }

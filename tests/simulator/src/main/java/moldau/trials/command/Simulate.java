@@ -29,6 +29,7 @@ import moldau.trials.simulation.Trace;
 ///   else: --shape NAME                       which cluster, see NamedShape; else the seed draws one of all
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
+///        --past yes|no                       whether the cluster begins old; else half of the seeds do
 /// ```
 ///
 /// Exit code 0 if every promise was kept, 1 if one broke, 2 if the command is not understood.

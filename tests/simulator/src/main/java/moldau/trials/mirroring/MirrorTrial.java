@@ -2,6 +2,7 @@ package moldau.trials.mirroring;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -10,6 +11,10 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
 import moldau.state.cluster.ConfigResource;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.LogPast;
+import moldau.trials.past.PastRecord;
+import moldau.trials.past.PastTrait;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -24,10 +29,14 @@ import moldau.wire.mirror.TopicMirror;
 public final class MirrorTrial {
     private static final long SECOND = SiteAdmin.SECOND;
     private static final List<TopicPartition> PARTITIONS = MirrorAudit.PARTITIONS;
+    private static final Map<String, String> EVENTS = Map.of("segment.ms", "3000");
+    private static final Map<String, String> TABLE =
+            Map.of("cleanup.policy", "compact", "segment.ms", "2000", "min.cleanable.dirty.ratio", "0.1");
 
     private final Universe universe;
     private final Chance chance;
     private final Map<String, Integer> reached = new TreeMap<>();
+    private final Map<TopicPartition, Long> inheritedStarts = new TreeMap<>();
     private final SiteAdmin west;
     private final SiteAdmin east;
     private final SiteFaults faults;
@@ -55,6 +64,27 @@ public final class MirrorTrial {
     public static Outcome run(long seed, Consumer<Universe> observer) {
         var trial = new MirrorTrial(seed);
         observer.accept(trial.universe);
+        return run(trial);
+    }
+
+    /// As [#run(long)], where west has run for years. In some seeds east has too.
+    public static Outcome runWithPast(long seed) {
+        var trial = new MirrorTrial(seed);
+        Site source = trial.west.site;
+        ClusterPast past = source.age();
+        List<LogPast> events = past.add("events", 2, source.brokers, EVENTS,
+                Set.of(PastTrait.OLD_FORMATS, PastTrait.TRANSACTIONS), PastRecord.Author.UNIQUE).logs();
+        for (int i = 0; i < events.size(); i++) {
+            trial.inheritedStarts.put(PARTITIONS.get(i), events.get(i).startOffset());
+        }
+        past.add(MirrorAudit.TABLE, 1, source.brokers, TABLE,
+                Set.of(PastTrait.OLD_FORMATS, PastTrait.TRANSACTIONS, PastTrait.COMPACTED, PastTrait.KEPT_FOR_YEARS),
+                PastRecord.Author.UNIQUE);
+        if (trial.chance.below(3) == 0) trial.east.site.age();
+        return run(trial);
+    }
+
+    private static Outcome run(MirrorTrial trial) {
         Throwable cause = null;
         try {
             trial.tell();
@@ -74,12 +104,11 @@ public final class MirrorTrial {
         for (Site site : List.of(west.site, east.site)) {
             IntStream.rangeClosed(1, site.brokers).forEach(id -> universe.after(id, () -> site.start(id)));
         }
-        west.create("events", 2, Map.of("segment.ms", "3000"));
-        west.create(MirrorAudit.TABLE, 1,
-                Map.of("cleanup.policy", "compact", "segment.ms", "2000", "min.cleanable.dirty.ratio", "0.1"));
+        west.create("events", 2, EVENTS);
+        west.create(MirrorAudit.TABLE, 1, TABLE);
         List<SiteWriter> old = writers(west);
         universe.run(chance.below(3 * SECOND));
-        west.deleteRecords(PARTITIONS.getFirst(), chance.below(1 + west.offset(PARTITIONS.getFirst(), -1, false)));
+        deleteSome(PARTITIONS.getFirst(), west);
         east.until("all brokers run", () -> east.site.image().brokers().size() == east.site.brokers);
         boolean isLossless = chance.below(2) == 0;
         // Producers that start before the mirror have the same ids as those of the source.
@@ -94,14 +123,20 @@ public final class MirrorTrial {
             universe.run(chance.below(2 * SECOND));
             audit.whileMirroring(old.getFirst());
         }
-        west.deleteRecords(PARTITIONS.get(1),
-                chance.below(1 + east.offset(PARTITIONS.get(1), -1, false)));
+        deleteSome(PARTITIONS.get(1), east);
         trap();
         List<SiteWriter> fresh = isLossless ? promote(audit, old, east) : failOver(old, early);
         universe.run(2 * SECOND);
         end(east, fresh);
         audit.afterwards(isLossless, fresh);
         if (chance.below(2) == 0) failBack(fresh);
+    }
+
+    /// Deletes records at west, and at most those that `holder` has.
+    private void deleteSome(TopicPartition partition, SiteAdmin holder) {
+        long end = holder.offset(partition, -1, false);
+        long from = Math.min(end, inheritedStarts.getOrDefault(partition, 0L));
+        west.deleteRecords(partition, from + chance.below(1 + end - from));
     }
 
     private List<SiteWriter> writers(SiteAdmin at) {

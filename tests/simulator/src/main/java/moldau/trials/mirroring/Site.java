@@ -1,6 +1,7 @@
 package moldau.trials.mirroring;
 
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,8 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.CoordinatorPast;
 import moldau.wire.Uuid;
 import moldau.wire.mirror.MirrorDefinition;
 
@@ -38,6 +41,8 @@ final class Site {
     private final int loops;
     private ClusterImage image = ClusterImage.EMPTY;
     private long imageEnd = -1;
+    /// Null if the cluster begins empty.
+    private ClusterPast past;
 
     Site(Universe universe, String name) {
         this(universe, name, new Chance(universe.seed(), name, 0));
@@ -73,12 +78,25 @@ final class Site {
         return host(id).life() != null && host(id).life().isAlive();
     }
 
+    /// Lets the cluster begin old. The caller adds its topics before any node starts.
+    ClusterPast age() {
+        Map<Integer, Endpoint> all = IntStream.rangeClosed(1, brokers).boxed()
+                .collect(Collectors.toMap(id -> id, this::endpoint));
+        past = new ClusterPast(
+                universe.seed() + name.hashCode(), host(1).clock().wallMs(), all, Math.max(1, brokers - 1));
+        CoordinatorPast.addTo(past, file(1), brokers, List.of(name + "-transactor"));
+        return past;
+    }
+
     void start(int id) {
         if (isUp(id)) return;
         SimWorld world = host(id).boot(loops);
         var directories = new Directories(world, List.of(DIR), DIR);
-        if (directories.isUnformatted()) {
-            new Format(world, new Format.Wish(new Uuid(name.hashCode(), 1).toString(), id, false,
+        String clusterId = new Uuid(name.hashCode(), 1).toString();
+        if (directories.isUnformatted() && past != null) {
+            past.writeTo(world, List.of(DIR), clusterId, id, id == 1, Format.Quorum.None.FIXED);
+        } else if (directories.isUnformatted()) {
+            new Format(world, new Format.Wish(clusterId, id, false,
                     Format.Quorum.None.ELSEWHERE, List.of(), true)).run(directories);
         }
         nodes[id] = Node.launch(world, settings(id), "");
@@ -93,7 +111,7 @@ final class Site {
         });
     }
 
-    private NodeSettings settings(int id) {
+    private Map<String, String> file(int id) {
         var all = new TreeMap<String, String>();
         all.put("node.id", "" + id);
         all.put("process.roles", id == 1 ? "broker,controller" : "broker");
@@ -118,7 +136,11 @@ final class Site {
         all.put("log.initial.task.delay.ms", "500");
         all.put("log.retention.check.interval.ms", "2000");
         all.put("log.cleaner.backoff.ms", "1000");
-        return switch (NodeSettings.read(all)) {
+        return all;
+    }
+
+    private NodeSettings settings(int id) {
+        return switch (NodeSettings.read(file(id))) {
             case NodeSettings.Read.Good good -> good.node();
             case NodeSettings.Read.Bad bad -> throw new IllegalArgumentException(bad.message());
         };

@@ -1,6 +1,7 @@
 package moldau.trials.simulation;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import moldau.log.Log;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.trials.past.PastRecord;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
@@ -30,6 +32,7 @@ final class Accounts implements Witness {
     static final String NAME = "accounts";
     static final int PARTITIONS = 2;
     private static final int TRANSACTORS = 3;
+    private static final int OLD_KEYS = 40;
 
     private final Stage stage;
     private final Cluster cluster;
@@ -79,6 +82,18 @@ final class Accounts implements Witness {
 
     static List<TopicPartition> partitions() {
         return IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition(NAME, i)).toList();
+    }
+
+    /// Fills in a record that was committed before the run began. Its key is one that no writer of the run uses.
+    PastRecord inherit(int partition, PastRecord blank) {
+        TransactionLedger.Deal deal = ledger.begin();
+        int key = -1 - (int) (blank.offset() % OLD_KEYS);
+        long record = ledger.sending(deal, partition, key);
+        ledger.acknowledged(record, blank.offset());
+        ledger.committing(deal);
+        ledger.committed(deal);
+        return blank.with(("k" + key).getBytes(StandardCharsets.US_ASCII),
+                Tag.of(record, new TopicPartition(NAME, partition), 0));
     }
 
     TransactionLedger ledger() {

@@ -63,6 +63,10 @@ final class Everything implements Witness {
         return Stream.concat(queue.clients().stream(), pipeline.clients().stream()).toList();
     }
 
+    void inherit(SeedPast past) {
+        queue.inherit(past);
+    }
+
     void start() {
         admin.start();
         quotas.start();

@@ -50,6 +50,13 @@ final class Founder implements Resident {
     }
 
     private CreateTopicsRequest request() {
+        var topics = new ArrayList<>(plainTopics());
+        if (stage.profile().shape().isTransacting()) topics.add(Accounts.wish(stage));
+        return CreateTopicsRequest.DEFAULT.withTopics(topics)
+                .withTimeoutMs(stage.profile().load().requestTimeoutMs());
+    }
+
+    List<CreateTopicsRequest.Topic> plainTopics() {
         Profile.Storage storage = stage.profile().storage();
         var configs = new ArrayList<>(List.of(
                 config("internal.segment.bytes", storage.segmentBytes()),
@@ -67,9 +74,7 @@ final class Founder implements Resident {
                     .withReplicationFactor((short) storage.replicas())
                     .withConfigs(configs));
         }
-        if (stage.profile().shape().isTransacting()) topics.add(Accounts.wish(stage));
-        return CreateTopicsRequest.DEFAULT.withTopics(topics)
-                .withTimeoutMs(stage.profile().load().requestTimeoutMs());
+        return topics;
     }
 
     private static CreateTopicsRequest.Config config(String key, int value) {

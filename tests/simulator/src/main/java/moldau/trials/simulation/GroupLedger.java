@@ -27,6 +27,11 @@ final class GroupLedger {
         this.group = group;
     }
 
+    /// The partition has no records before `offset`.
+    void startsAt(TopicPartition partition, long offset) {
+        worked.put(partition, offset);
+    }
+
     /// A member worked on the record at `offset`.
     void worked(TopicPartition partition, long offset, String member) {
         long end = end(partition);

@@ -24,6 +24,7 @@ final class ImageLedger implements Witness {
     private final TreeMap<Long, ClusterImage> byOffset = new TreeMap<>();
     private final Map<Integer, ClusterImage> seen = new TreeMap<>();
     private final Map<LogId, PartitionImage> newest = new HashMap<>();
+    private final Map<TopicPartition, Integer> firstEpochs = new HashMap<>();
     private final Assignments assignments;
     private ClusterImage last;
 
@@ -71,6 +72,7 @@ final class ImageLedger implements Witness {
             for (int i = 0; i < topic.partitionCount(); i++) {
                 PartitionImage partition = topic.partition(i);
                 var name = new TopicPartition(topic.name(), i);
+                firstEpochs.putIfAbsent(name, partition.leaderEpoch());
                 serving(image, name, partition);
                 changed(image, new LogId(topic.id(), i), name, partition);
             }
@@ -81,12 +83,17 @@ final class ImageLedger implements Witness {
     /// also when they are kept from now on, until something happens to the partition.
     private void serving(ClusterImage image, TopicPartition name, PartitionImage partition) {
         boolean isLast = partition.isr().size() == 1 && !partition.hasLeader();
-        if (isLast && stage.plan().release().isOld()) return;
+        boolean isInherited = stage.plan().hasPast() && isUnchanged(name, partition);
+        if (isLast && (stage.plan().release().isOld() || isInherited)) return;
         for (int i = 0; i < partition.isr().size(); i++) {
             int id = partition.isr().get(i);
             stage.verdict().check(!image.broker(id).fenced(), "I22", "n" + id
                     + " is in sync of " + name + " and fenced: " + partition);
         }
+    }
+
+    private boolean isUnchanged(TopicPartition name, PartitionImage partition) {
+        return firstEpochs.get(name) == partition.leaderEpoch();
     }
 
     private void changed(ClusterImage image, LogId log, TopicPartition name, PartitionImage partition) {

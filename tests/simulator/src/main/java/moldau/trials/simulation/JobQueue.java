@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import moldau.base.sim.Chance;
 import moldau.base.sim.SimHost;
 import moldau.broker.partition.Partition;
@@ -12,13 +13,14 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
 import moldau.state.share.SharePartitionKey;
+import moldau.trials.past.PastRecord;
+import moldau.trials.past.PastTrait;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
-import moldau.wire.message.Request;
 
 /// A topic that a share group works off as a queue, with delays, order by key and dead letters. What is promised of it
 /// is in the [QueueLedger] and the [TurnLedger]. When the faults have ended it must drain (I71).
@@ -62,6 +64,17 @@ final class JobQueue {
         this.auditor = new QueueAuditor(stage, ledger, partitions.size());
     }
 
+    private CreateTopicsRequest.Topic wish() {
+        return Everything.topic(stage, TOPIC, partitions.size(),
+                chance.below(2) == 0 ? RemoteStorage.topicConfigs(chance) : List.of());
+    }
+
+    /// Lets the topic begin with all its old jobs expired. The groups then have their settings from the start.
+    void inherit(SeedPast past) {
+        past.add(wish(), Set.of(PastTrait.EXPIRED), PastRecord.Author.UNIQUE);
+        past.configure(groupConfigs());
+    }
+
     List<Resident> clients() {
         return workers;
     }
@@ -69,8 +82,7 @@ final class JobQueue {
     /// The topic of the jobs is created last, so that every broker that knows it knows the settings of the groups.
     void start() {
         var takesLetters = new CreateTopicsRequest.Config("errors.deadletterqueue.group.enable", "true");
-        var jobs = Everything.topic(stage, TOPIC, partitions.size(),
-                chance.below(2) == 0 ? RemoteStorage.topicConfigs(chance) : List.of());
+        var jobs = wish();
         admin.create(Everything.topic(stage, DEAD_LETTERS, 1, List.of(takesLetters)), () -> admin.insist(
                 groupConfigs(), IncrementalAlterConfigsResponse.class,
                 answer -> answer.responses().stream().allMatch(each -> each.errorCode() == Errors.NONE),
@@ -80,7 +92,7 @@ final class JobQueue {
                 })));
     }
 
-    private Request groupConfigs() {
+    private IncrementalAlterConfigsRequest groupConfigs() {
         var fromTheBeginning = set("share.auto.offset.reset", "earliest");
         return IncrementalAlterConfigsRequest.DEFAULT.withResources(List.of(
                 new IncrementalAlterConfigsRequest.Resource(ConfigResource.GROUP, GROUP, List.of(

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import moldau.client.TopicPartition;
 
@@ -16,6 +17,7 @@ final class Ledger {
     private final Canon canon;
     private final List<Entry> entries = new ArrayList<>();
     private final Map<TopicPartition, Long> acknowledgedEnds = new TreeMap<>();
+    private final Map<TopicPartition, Long> starts = new TreeMap<>();
     private int acknowledged;
 
     /// One record.
@@ -70,6 +72,15 @@ final class Ledger {
         return acknowledged;
     }
 
+    /// The partition's log begins at `offset` when the run does.
+    void startsAt(TopicPartition partition, long offset) {
+        starts.put(partition, offset);
+    }
+
+    long start(TopicPartition partition) {
+        return starts.getOrDefault(partition, 0L);
+    }
+
     /// The end of what was acknowledged of a partition.
     long acknowledgedEnd(TopicPartition partition) {
         return acknowledgedEnds.getOrDefault(partition, 0L);
@@ -87,16 +98,15 @@ final class Ledger {
     /// Compares a partition's log, at the end of all, with what senders were told: nothing lost
     /// (I19), nothing twice, nothing out of order (I29).
     ///
-    /// @param log record numbers by offset; negative where there is no record of ours
-    void audit(TopicPartition partition, long[] log) {
+    /// @param log record numbers by offset
+    void audit(TopicPartition partition, NavigableMap<Long, Long> log) {
         var places = new HashMap<Long, Long>();
         var lastOfLife = new HashMap<Integer, Long>();
-        for (int offset = 0; offset < log.length; offset++) {
-            long record = log[offset];
-            if (record < 0) continue;
+        for (long offset : log.keySet()) {
+            long record = log.get(offset);
             read(partition, record, "the log at offset " + offset);
             if (verdict.isBroken()) return;
-            Long before = places.put(record, (long) offset);
+            Long before = places.put(record, offset);
             verdict.check(before == null, "I29", "record " + record + " of " + partition
                     + " is at offset " + before + " and again at " + offset);
             Entry entry = entries.get((int) record);
@@ -111,8 +121,8 @@ final class Ledger {
             if (entry.fate != Fate.ACKNOWLEDGED || !entry.partition.equals(partition)) continue;
             Long place = places.get((long) record);
             verdict.check(place != null, "I19", "record " + record + " of " + partition
-                    + " was acknowledged at offset " + entry.offset + " and is gone; the log ends at "
-                    + log.length);
+                    + " was acknowledged at offset " + entry.offset + " and is gone; the last record is at "
+                    + log.floorKey(Long.MAX_VALUE));
             verdict.check(place == null || entry.offset < 0 || place == entry.offset, "I19", "record "
                     + record + " of " + partition + " was acknowledged at offset " + entry.offset
                     + " and is at " + place);

@@ -67,7 +67,8 @@ record LogFiles(SortedMap<String, ByteBuffer> files) {
             if (segment == null) return null;
             for (Batch each : segment) {
                 if (each.lastOffset() < from || each.baseOffset() >= to) continue;
-                if (each.baseOffset() > Math.max(next, cleanEnd) || each.lastOffset() < next) return null;
+                boolean followsGap = each.baseOffset() > Math.max(next, cleanEnd) && each.recordCount() >= 0;
+                if (followsGap || each.lastOffset() < next) return null;
                 found.add(each);
                 next = each.nextOffset();
             }

@@ -15,7 +15,6 @@ import moldau.base.sim.Universe;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
-import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
@@ -24,6 +23,7 @@ import moldau.log.KeptLog;
 import moldau.log.SmallFile;
 import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
+import moldau.trials.past.ClusterPast;
 import moldau.wire.Uuid;
 
 /// One machine of the cluster: a host, its disk, and the node that runs on it, life after life.
@@ -245,6 +245,19 @@ final class Machine implements Resident {
     /// Its node, while it [#isReady].
     Node node() {
         return node;
+    }
+
+    /// The settings of its first life.
+    Map<String, String> file() {
+        return texts.getFirst();
+    }
+
+    /// Fills its disks before its first life.
+    void inherit(ClusterPast past) {
+        Profile.Shape shape = stage.profile().shape();
+        past.writeTo(host.boot(loops), dirs, CLUSTER, id(), id() <= shape.votersAtFirst(),
+                shape.isVoting() ? quorum() : Format.Quorum.None.FIXED);
+        host.kill();
     }
 
     private void format(SimWorld world) {

@@ -18,7 +18,7 @@ final class Pipeline {
     private final Stage stage;
     private final List<Resident> members = new ArrayList<>();
     private final TopicReader reader;
-    /// By partition, the offset of the source whose copy comes next.
+    /// By partition, how many copies were read.
     private final long[] next;
 
     Pipeline(Stage stage) {
@@ -44,16 +44,20 @@ final class Pipeline {
 
     private void read(Received copy) {
         long source = Tag.record(copy);
-        long expected = next[copy.partition()]++;
+        long expected = stage.ledger().start(source(copy.partition())) + next[copy.partition()]++;
         if (source == expected) return;
         stage.verdict().broken("I73", OUTPUT + "-" + copy.partition() + " has the copy of offset " + source
                 + " at offset " + copy.offset() + ", where that of offset " + expected + " belongs");
     }
 
+    private static TopicPartition source(int partition) {
+        return new TopicPartition(Stage.topic(0), partition);
+    }
+
     /// Names a partition whose copy is not complete; empty if there is none.
     String whatIsMissing() {
         for (int i = 0; i < next.length; i++) {
-            long end = stage.ledger().acknowledgedEnd(new TopicPartition(Stage.topic(0), i));
+            long end = stage.ledger().acknowledgedEnd(source(i)) - stage.ledger().start(source(i));
             if (next[i] < end) return OUTPUT + "-" + i + " has been read up to copy " + next[i] + " of " + end;
         }
         return "";

@@ -9,13 +9,14 @@ import java.util.Set;
 ///
 /// @param faults in order of time
 /// @param untilNanos no further than this; for looking at a failure from before it
-public record Plan(long seed, Profile profile, List<Fault> faults, long untilNanos) {
+/// @param hasPast whether the cluster begins old, see [SeedPast]
+public record Plan(long seed, Profile profile, List<Fault> faults, long untilNanos, boolean hasPast) {
 
     public static Plan of(long seed, Profile profile) {
         List<Fault> faults = profile.shape().hasFocus() ? FocusProfile.faults(seed, profile)
                 : profile.shape().isEverything() ? EverythingProfile.faults(seed, profile) : faults(seed, profile);
         faults.sort(Comparator.comparingLong(Fault::atNanos));
-        return new Plan(seed, profile, List.copyOf(faults), Long.MAX_VALUE);
+        return new Plan(seed, profile, List.copyOf(faults), Long.MAX_VALUE, false);
     }
 
     private static List<Fault> faults(long seed, Profile profile) {
@@ -54,13 +55,17 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         return Release.drawn(seed, profile);
     }
 
+    public Plan withPast(boolean beginsOld) {
+        return new Plan(seed, profile, faults, untilNanos, beginsOld);
+    }
+
     public Plan until(long nanos) {
-        return new Plan(seed, profile, faults, nanos);
+        return new Plan(seed, profile, faults, nanos, hasPast);
     }
 
     /// The same run with these faults only; everything else is drawn as before.
     public Plan withFaults(List<Fault> some) {
-        return new Plan(seed, profile, List.copyOf(some), untilNanos);
+        return new Plan(seed, profile, List.copyOf(some), untilNanos, hasPast);
     }
 
     /// As above, by their numbers.

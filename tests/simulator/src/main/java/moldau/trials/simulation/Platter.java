@@ -9,6 +9,7 @@ import moldau.base.Path;
 import moldau.base.sim.SimDisk;
 import moldau.client.TopicPartition;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
 
 /// Finds the batch that an offset is in, in the files of a disk: as they are read now, or what of
 /// them is on the platter. It believes headers, and remembers where it was: it is asked often.
@@ -88,13 +89,23 @@ final class Platter {
         while (head(segment, file, at)) {
             long base = head.getLong(0);
             long batch = identity();
-            if (base + head.getInt(LAST_DELTA_AT) >= offset) {
+            if (lastOffset(head, 0) >= offset) {
                 last.put(segment, new Place(at, base, batch));
-                return base <= offset ? batch : GAP;
+                // A compressed message of an old format names only its last offset.
+                return base <= offset || isOldFormat(head, 0) ? batch : GAP;
             }
             at += BEFORE_LENGTH + head.getInt(LENGTH_AT);
         }
         return NOTHING;
+    }
+
+    /// @param at where a batch begins in `bytes`
+    static long lastOffset(ByteBuffer bytes, int at) {
+        return bytes.getLong(at) + (isOldFormat(bytes, at) ? 0 : bytes.getInt(at + LAST_DELTA_AT));
+    }
+
+    private static boolean isOldFormat(ByteBuffer bytes, int at) {
+        return bytes.get(at + Batch.MAGIC_END - 1) < Batch.MAGIC;
     }
 
     private int begin(Path segment, Disk.File file, long offset) {
@@ -108,7 +119,7 @@ final class Platter {
     private boolean head(Path segment, Disk.File file, int at) {
         head.clear();
         int read = settled ? disk.readPlatter(segment, at, head) : file.read(at, head);
-        return read == HEAD_BYTES && head.getInt(LENGTH_AT) > HEAD_BYTES;
+        return read == HEAD_BYTES && head.getInt(LENGTH_AT) > HEAD_BYTES - BEFORE_LENGTH;
     }
 
     private long identity() {

@@ -2,7 +2,6 @@ package moldau.trials.simulation;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Witness;
@@ -23,9 +22,9 @@ final class QuorumLedger implements Witness {
     private final Map<String, Long> votes = new TreeMap<>();
     private final Map<Integer, Platter> platters = new TreeMap<>();
     /// Before this offset majorities were looked at.
-    private int majorityEnd;
-    /// By offset, as [Copy#batches]; 0 where nobody committed anything.
-    private long[] committed = new long[256];
+    private long majorityEnd;
+    /// As [Copy#batches].
+    private final TreeMap<Long, Copy.Stored> committed = new TreeMap<>();
 
     QuorumLedger(Verdict verdict, Cluster cluster) {
         this.verdict = verdict;
@@ -37,7 +36,7 @@ final class QuorumLedger implements Witness {
         switch (what) {
             case "quorumLeaderKnown" -> leads(a, b, (int) subject);
             case "voted" -> votes((int) subject, a, b);
-            case "committedMetadata" -> commits((int) subject, (int) a);
+            case "committedMetadata" -> commits((int) subject, a);
             default -> { }
         }
     }
@@ -68,22 +67,28 @@ final class QuorumLedger implements Witness {
         return StandardCharsets.UTF_8.decode(bytes.flip()).toString();
     }
 
-    private void commits(int id, int end) {
-        long[] batches = Copy.read(cluster.machine(id), METADATA, null).batches();
-        if (!verdict.check(batches.length >= end, "I44", "n" + id + " committed metadata up to "
-                + end + " and has it up to " + batches.length)) return;
-        if (end > committed.length) committed = Arrays.copyOf(committed, 2 * end);
-        for (int offset = 0; offset < end; offset++) {
-            if (batches[offset] == 0) continue;
-            boolean same = committed[offset] == 0 || committed[offset] == batches[offset];
-            if (!verdict.check(same, "I44", "n" + id + " committed another batch at offset "
-                    + offset + " than was committed before")) return;
-            committed[offset] = batches[offset];
+    private void commits(int id, long end) {
+        Copy copy = Copy.read(cluster.machine(id), METADATA, null);
+        if (!verdict.check(copy.end() >= end, "I44", "n" + id + " committed metadata up to "
+                + end + " and has it up to " + copy.end())) return;
+        for (var each : copy.batches().entrySet()) {
+            long offset = each.getValue().baseOffset();
+            if (offset >= end) break;
+            var before = committed.ceilingEntry(offset);
+            if (before != null && before.getValue().baseOffset() <= each.getKey() && !before.equals(each)) {
+                verdict.broken("I44", "n" + id + " committed another batch at offset " + offset
+                        + " than was committed before");
+                return;
+            }
+            committed.put(each.getKey(), each.getValue());
         }
-        if (end > majorityEnd && committed[end - 1] != 0) isOfMajority(id, end);
+        var last = committed.ceilingEntry(end - 1);
+        if (end > majorityEnd && last != null && last.getValue().baseOffset() < end) {
+            isOfMajority(id, end, last.getValue().identity());
+        }
     }
 
-    private void isOfMajority(int id, int end) {
+    private void isOfMajority(int id, long end, long batch) {
         majorityEnd = end;
         // The leader is the first to know: those that it counted.
         int[] voters = cluster.machine(id).voters().ids();
@@ -92,7 +97,7 @@ final class QuorumLedger implements Witness {
             Machine each = cluster.machine(voter);
             long found = platters.computeIfAbsent(each.id(),
                     _ -> new Platter(each, METADATA, null, true)).batch(end - 1);
-            if (found == Platter.BEFORE || found == committed[end - 1]) have++;
+            if (found == Platter.BEFORE || found == batch) have++;
         }
         verdict.check(have > voters.length / 2, "I45", "n" + id + " committed metadata up to " + end
                 + ", and only " + have + " of " + voters.length + " voters have that on their platters");

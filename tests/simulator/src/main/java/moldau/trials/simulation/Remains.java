@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import moldau.client.TopicPartition;
@@ -187,23 +188,23 @@ final class Remains {
 
     /// Compares a replica's log, at the end of all, with what senders were told.
     ///
-    /// @param log record numbers by offset; negative where there is no record of ours
+    /// @param log record numbers by offset
     /// @param remoteEnd the records before it are in remote storage only, where readers have looked for them
-    void audit(TopicPartition partition, long[] log, long remoteEnd, String of) {
+    void audit(TopicPartition partition, NavigableMap<Long, Long> log, long remoteEnd, String of) {
         terms.look();
         Book book = book(partition);
         long startMax = startMax(partition);
         long compactedTo = compactedTo(partition);
         Map<Integer, Long> last = places(partition, log, of);
         for (Kept each : book.byOffset.tailMap(remoteEnd).values()) {
-            long found = each.offset < log.length ? log[(int) each.offset] : -1;
+            long found = log.getOrDefault(each.offset, -1L);
             if (found == each.record) continue;
             verdict.check(found < 0, "I19", of + " has record " + found + " of " + partition + " at offset "
                     + each.offset + ", where record " + each.record + " was acknowledged");
             boolean maybeGone = each.offset < startMax || each.offset < compactedTo && maybeCompactedAway(each);
             verdict.check(maybeGone, "I19", of + " lacks record " + each.record + " of " + partition
-                    + ", acknowledged at offset " + each.offset + " and deleted by nobody; its log ends at "
-                    + log.length);
+                    + ", acknowledged at offset " + each.offset + " and deleted by nobody; its last record is at "
+                    + log.floorKey(Long.MAX_VALUE));
             long lastOfKey = last.getOrDefault(each.key, Long.MAX_VALUE);
             verdict.check(each.offset < startMax || lastOfKey > each.offset, "I8", of + " has the value of key "
                     + each.key + " of " + partition + " at offset " + lastOfKey + ", and not what replaced or erased it"
@@ -216,15 +217,15 @@ final class Remains {
     }
 
     /// Where the last record of each key is.
-    private Map<Integer, Long> places(TopicPartition partition, long[] log, String of) {
+    private Map<Integer, Long> places(TopicPartition partition, NavigableMap<Long, Long> log, String of) {
         var last = new HashMap<Integer, Long>();
         long before = -1;
-        for (int offset = 0; offset < log.length; offset++) {
-            if (log[offset] < 0) continue;
-            Kept kept = sent.get(log[offset]);
+        for (long offset : log.keySet()) {
+            long record = log.get(offset);
+            Kept kept = sent.get(record);
             boolean isOurs = kept != null && kept.partition.equals(partition);
-            if (!verdict.check(isOurs, "I34", of + " has record " + log[offset] + " in " + partition)) break;
-            last.put(kept.key, (long) offset);
+            if (!verdict.check(isOurs, "I34", of + " has record " + record + " in " + partition)) break;
+            last.put(kept.key, offset);
             // Of those that failed nobody knows when they arrived.
             if (kept.offset < 0) continue;
             verdict.check(before < kept.record, "I29", of + " has record " + kept.record + " of " + partition

@@ -94,6 +94,11 @@ final class ReplicaLedger implements Witness {
         return all;
     }
 
+    /// A leader committed the log up to `end` before the run began.
+    void inherited(LogId log, long end) {
+        ends.put(log, end);
+    }
+
     /// The highest offset before which any leader took a log for committed.
     long committedEnd(LogId log) {
         return ends.getOrDefault(log, 0L);

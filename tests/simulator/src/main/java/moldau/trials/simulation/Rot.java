@@ -25,7 +25,6 @@ final class Rot {
     private static final int EPOCH_AT = 12;
     private static final int EPOCH_END = 16;
     private static final int BEFORE_LENGTH = 12;
-    private static final int LAST_DELTA_AT = 23;
     private static final int LAST_DELTA_END = 27;
 
     private final Machine machine;
@@ -99,7 +98,7 @@ final class Rot {
         var buffer = ByteBuffer.wrap(bytes);
         int at = 0;
         while (at + LAST_DELTA_END <= bytes.length) {
-            if (buffer.getLong(at) + buffer.getInt(at + LAST_DELTA_AT) >= offset) return at;
+            if (Platter.lastOffset(buffer, at) >= offset) return at;
             int next = at + BEFORE_LENGTH + buffer.getInt(at + LENGTH_AT);
             if (next <= at || next > bytes.length) return at;
             at = next;

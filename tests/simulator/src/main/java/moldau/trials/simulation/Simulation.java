@@ -3,6 +3,8 @@ package moldau.trials.simulation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import moldau.base.Path;
 import moldau.base.Witness;
@@ -131,6 +133,7 @@ public final class Simulation {
 
     private void run() {
         universe.after(0, () -> {
+            if (plan.hasPast()) new SeedPast(stage, cluster).install(founder, operators, replicas);
             cluster.start(universe);
             founder.start();
             operators.start();
@@ -351,10 +354,13 @@ public final class Simulation {
 
     /// Log matching: replicas in sync agree on every offset both have.
     private void matches(TopicPartition partition, Copy leader, Copy other, Machine replica) {
-        for (int offset = 0; offset < Math.min(leader.end(), other.end()); offset++) {
-            if (!stage.verdict().check(leader.batches()[offset] == other.batches()[offset], "I13",
-                    replica + " has another batch than the leader at offset " + offset + " of "
-                    + partition)) return;
+        var offsets = new TreeSet<>(leader.batches().keySet());
+        offsets.addAll(other.batches().keySet());
+        for (long offset : offsets.headSet(Math.min(leader.end(), other.end()))) {
+            if (Objects.equals(leader.batches().get(offset), other.batches().get(offset))) continue;
+            stage.verdict().broken("I13",
+                    replica + " has another batch than the leader at offset " + offset + " of " + partition);
+            return;
         }
     }
 

@@ -22,6 +22,8 @@ import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
+import moldau.trials.past.PastRecord;
+import moldau.trials.past.TopicPast;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
@@ -30,6 +32,7 @@ import moldau.wire.Uuid;
 /// lives is a topic of its own, `tended#3`.
 final class Tended {
     static final String NAME = "tended";
+    private static final String FIRST_LIFE = NAME + "#1";
     private static final long TURN_NANOS = 50_000_000L;
     private static final int UNHEARD_MAX = 200;
     /// Where its senders' lives are numbered from: apart from those of others.
@@ -67,6 +70,7 @@ final class Tended {
     private Rebirth rebirth;
     private Uuid id = Uuid.ZERO;
     private int partitions;
+    private int inheritedKeys;
     private int lives;
     private int unheard;
     private boolean quiet;
@@ -84,6 +88,25 @@ final class Tended {
         this.isTiered = stage.profile().shape().isEverything();
         this.idleFromNanos = isTiered && chance.below(2) == 0
                 ? stage.profile().seconds() * 1_000_000_000L * 2 / 5 : Long.MAX_VALUE;
+    }
+
+    /// Fills in a record that its first life had before the run began.
+    PastRecord inherit(int partition, PastRecord blank) {
+        var name = new TopicPartition(FIRST_LIFE, partition);
+        long record = stage.ledger().sending(name, SeedPast.LIFE);
+        // Compaction has left no key twice, so only a few old records have one that is written again.
+        int key = record % KEYS == 0 && inheritedKeys < KEYS ? inheritedKeys++ : KEYS + (int) record;
+        remains.sending(name, record, key, false);
+        stage.ledger().acknowledged(record, blank.offset());
+        remains.acknowledged(record, blank.offset());
+        return blank.with(("k" + key).getBytes(StandardCharsets.US_ASCII), Tag.of(record, name, 0));
+    }
+
+    void inherited(TopicPast topic) {
+        names.put(topic.id(), FIRST_LIFE);
+        for (int i = 0; i < topic.logs().size(); i++) {
+            remains.deleting(new TopicPartition(FIRST_LIFE, i), topic.logs().get(i).startOffset());
+        }
     }
 
     /// Ends its clients in the middle of what they do, deletes it, if it is there, and makes it anew.

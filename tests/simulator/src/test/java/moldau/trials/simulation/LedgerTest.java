@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.TreeMap;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
@@ -32,6 +33,12 @@ class LedgerTest {
         assertEquals(invariant, verdict.violation().invariant(), verdict.violation().what());
     }
 
+    private static TreeMap<Long, Long> log(long startOffset, long... records) {
+        var log = new TreeMap<Long, Long>();
+        for (long each : records) log.put(startOffset + log.size(), each);
+        return log;
+    }
+
     @Test
     void aLogThatHoldsWhatWasAcknowledgedIsGood() {
         long first = acknowledged(P, 0);
@@ -39,7 +46,7 @@ class LedgerTest {
         ledger.failed(failed);
         long last = acknowledged(P, 1);
 
-        ledger.audit(P, new long[] {first, last});
+        ledger.audit(P, log(0, first, last));
 
         assertFalse(verdict.isBroken());
     }
@@ -48,7 +55,7 @@ class LedgerTest {
     void anAcknowledgedRecordThatIsGoneIsLost() {
         acknowledged(P, 0);
 
-        ledger.audit(P, new long[0]);
+        ledger.audit(P, log(0));
 
         brokenIs("I19");
     }
@@ -57,7 +64,7 @@ class LedgerTest {
     void anAcknowledgedRecordElsewhereIsLost() {
         long first = acknowledged(P, 0);
 
-        ledger.audit(P, new long[] {-1, first});
+        ledger.audit(P, log(1, first));
 
         brokenIs("I19");
     }
@@ -66,7 +73,7 @@ class LedgerTest {
     void aRecordTwiceIsADuplicate() {
         long first = acknowledged(P, 0);
 
-        ledger.audit(P, new long[] {first, first});
+        ledger.audit(P, log(0, first, first));
 
         brokenIs("I29");
     }
@@ -76,7 +83,7 @@ class LedgerTest {
         long first = acknowledged(P, -1);
         long second = acknowledged(P, -1);
 
-        ledger.audit(P, new long[] {second, first});
+        ledger.audit(P, log(0, second, first));
 
         brokenIs("I29");
     }

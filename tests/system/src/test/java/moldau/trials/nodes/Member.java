@@ -17,6 +17,7 @@ import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
+import moldau.trials.past.ClusterPast;
 import moldau.wire.ScramMechanism;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.UserScramCredentialRecord;
@@ -148,6 +149,11 @@ public final class Member implements AutoCloseable {
                 .withStoredKey(mechanism.storedKey(salted)).withServerKey(mechanism.serverKey(salted))
                 .withIterations(ScramMechanism.ITERATIONS_MIN));
         return this;
+    }
+
+    /// Fills its directories in place of formatting them.
+    public void inherit(ClusterPast past) throws IOException {
+        past.writeTo(((NodeSettings.Read.Good) NodeSettings.read(settings)).node(), clusterId);
     }
 
     /// Starts, and waits until it says that it has.

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +21,9 @@ import moldau.client.Admin;
 import moldau.registry.store.SchemaStore;
 import moldau.registry.store.SubjectVersion;
 import moldau.trials.operator.Workplace.Said;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.PastRecord;
+import moldau.trials.past.PastTrait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -51,9 +55,17 @@ final class ApplicationRun {
         this.home = at.sites.getFirst();
     }
 
+    /// The table and the queue have been in use for years, and are empty. The ledger is new, because the group's offset
+    /// in it counts the transactions.
+    static void age(ClusterPast past, int replicas) {
+        past.add(ExactlyOnceLoad.TABLE, 1, replicas, Map.of("cleanup.policy", "compact"),
+                Set.of(PastTrait.COMPACTED, PastTrait.EXPIRED), PastRecord.Author.UNIQUE);
+        past.add(QueueLoad.TOPIC, 1, replicas, Map.of(), Set.of(PastTrait.EXPIRED), PastRecord.Author.UNIQUE);
+    }
+
     void run() {
         ledger.create(home);
-        at.must(home, "topic", "create", QueueLoad.TOPIC, "-p", "1");
+        if (!home.has(QueueLoad.TOPIC)) at.must(home, "topic", "create", QueueLoad.TOPIC, "-p", "1");
         pass(100);
         queue.create(home);
         work();

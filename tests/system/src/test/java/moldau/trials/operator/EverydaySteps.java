@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.client.Admin;
@@ -20,6 +21,9 @@ import moldau.client.TopicPartition;
 import moldau.status.MirrorStatus;
 import moldau.trials.operator.SiteModel.Permit;
 import moldau.trials.operator.Workplace.Said;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.PastRecord;
+import moldau.trials.past.PastTrait;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
 import moldau.wire.acl.AclOperation;
@@ -48,6 +52,14 @@ final class EverydaySteps {
         this.at = at;
     }
 
+    /// One topic has been trimmed by retention, one was compacted until its policy changed, and one is empty by now.
+    static void age(ClusterPast past, int replicas) {
+        var traits = Map.of("orders", Set.of(PastTrait.OLD_FORMATS), "audit", Set.of(PastTrait.EXPIRED),
+                "payments", Set.of(PastTrait.OLD_FORMATS, PastTrait.COMPACTED));
+        Workplace.TOPICS.forEach((name, partitions) ->
+                past.add(name, partitions, replicas, Map.of(), traits.get(name), PastRecord.Author.UNIQUE));
+    }
+
     /// Gives the user `limited` all permissions but one, in both clusters, and starts the applications in the first.
     void setUp() {
         Permit lack = at.oneOf(Stream.of(
@@ -63,7 +75,8 @@ final class EverydaySteps {
                     new Permit(LIMITED, ALLOW, ALL, CLUSTER, THE_CLUSTER)));
         }
         OperatedSite west = at.sites.getFirst();
-        for (String each : Workplace.TOPICS.keySet()) if (!at.oneIn(6)) createTopic(west, each);
+        west.inherited().forEach(each -> west.model.topics.put(each.name(), TopicModel.of(each)));
+        for (String each : Workplace.TOPICS.keySet()) if (!west.has(each) && !at.oneIn(6)) createTopic(west, each);
         write();
         for (int i = 0; i < 3; i++) commit(west);
         if (at.oneIn(2)) changeDefault(west);

@@ -75,8 +75,8 @@ final class ExactlyOnceLoad {
     /// Creates the topics, of which the table is compacted within a second, and starts the application.
     void create(OperatedSite home) {
         at.must(home, "topic", "create", LEDGER, "-p", "2");
-        at.must(home, "topic", "create", TABLE, "-p", "1", "-c", "cleanup.policy=compact", "-c", "segment.ms=200",
-                "-c", "min.cleanable.dirty.ratio=0.001");
+        if (!home.has(TABLE)) at.must(home, "topic", "create", TABLE, "-p", "1", "-c", "cleanup.policy=compact");
+        at.must(home, "topic", "alter", TABLE, "-c", "segment.ms=200", "-c", "min.cleanable.dirty.ratio=0.001");
         startAt(home);
     }
 
@@ -208,7 +208,8 @@ final class ExactlyOnceLoad {
 
     private static void readCommitted(OperatedSite site, TopicPartition partition, BiConsumer<String, String> to) {
         long end = site.admin.offsets(List.of(partition), Admin.LATEST).get(partition);
-        Supplier<Batch> batches = new StoredBatches(site.admin, partition, Uuid.ZERO).between(0, end);
+        long start = site.admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+        Supplier<Batch> batches = new StoredBatches(site.admin, partition, Uuid.ZERO).between(start, end);
         var open = new HashMap<Long, List<Runnable>>();
         try (var records = new Records()) {
             for (Batch batch = batches.get(); batch != null; batch = batches.get()) {

@@ -18,6 +18,8 @@ import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.client.Admin;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.TopicPast;
 import moldau.wire.Uuid;
 
 /// One simulated cluster with ACLs and undelete, and its model. Its first broker is also the controller.
@@ -42,6 +44,12 @@ final class OperatedSite {
     private final int brokers;
     private final Map<String, String> overrides;
     private final List<Node> nodes;
+    /// Null if the cluster began empty.
+    private final ClusterPast past;
+
+    interface Inheritance {
+        void addTo(ClusterPast past, int replicas);
+    }
 
     OperatedSite(Universe universe, String name, int brokers) {
         this(universe, name, brokers, Map.of());
@@ -49,16 +57,35 @@ final class OperatedSite {
 
     /// @param overrides settings of all its nodes
     OperatedSite(Universe universe, String name, int brokers, Map<String, String> overrides) {
+        this(universe, name, brokers, overrides, null);
+    }
+
+    /// @param ageing adds the topics that the cluster has had for years; null for a new cluster
+    OperatedSite(Universe universe, String name, int brokers, Map<String, String> overrides, Inheritance ageing) {
         this.overrides = overrides;
         this.universe = universe;
         this.name = name;
         this.brokers = brokers;
+        this.past = ageing == null ? null : age(ageing);
         this.nodes = IntStream.rangeClosed(1, brokers).mapToObj(this::launch).toList();
         assertTrue(universe.runUntil(() -> nodes.stream().allMatch(each -> each.ready().isDone()), START_NANOS),
                 name + " does not start");
         nodes.forEach(each -> each.ready().join());
         this.admin = Admin.open(
                 universe.host(name + "-clients").bootStepped(), Map.of("bootstrap.servers", at(OPEN_PORT)));
+    }
+
+    private ClusterPast age(Inheritance topics) {
+        Map<Integer, Endpoint> all = IntStream.rangeClosed(1, brokers).boxed()
+                .collect(Collectors.toMap(id -> id, id -> new Endpoint(name + id, OPEN_PORT)));
+        var old = new ClusterPast(universe.seed(), hosts().getFirst().clock().wallMs(), all, 1);
+        topics.addTo(old, brokers);
+        return old;
+    }
+
+    /// The topics that it had before the run began.
+    List<TopicPast> inherited() {
+        return past == null ? List.of() : past.topics();
     }
 
     static Map<String, String> login(String user) {
@@ -92,8 +119,10 @@ final class OperatedSite {
         var launched = new Node[1];
         universe.after(0, () -> {
             SimWorld world = host.boot(1);
-            new Format(world, new Format.Wish(new Uuid(name.hashCode(), 1).toString(), id, false,
-                    Format.Quorum.None.ELSEWHERE, List.of(), true)).run(new Directories(world, List.of(DIR), DIR));
+            String clusterId = new Uuid(name.hashCode(), 1).toString();
+            if (past != null) past.writeTo(world, List.of(DIR), clusterId, id, id == 1, Format.Quorum.None.FIXED);
+            new Format(world, new Format.Wish(clusterId, id, false, Format.Quorum.None.ELSEWHERE, List.of(), true))
+                    .run(new Directories(world, List.of(DIR), DIR));
             launched[0] = Node.launch(world, settings(id), "");
         });
         universe.runUntil(() -> launched[0] != null, START_NANOS);

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import moldau.trials.past.ClusterPast;
 
 /// One seed of the random operator.
 ///
@@ -37,12 +38,14 @@ final class OperatorRun {
     /// @return the fingerprint of all that happened
     /// @throws AssertionError with the seed, and with all commands and their output
     static long run(long seed, Path files, Map<String, Integer> reached) {
-        return run(new Workplace(seed, files, reached), at -> new OperatorRun(at).run());
+        return run(new Workplace(seed, files, reached, ClusterPast.isDrawn(seed) ? EverydaySteps::age : null),
+                at -> new OperatorRun(at).run());
     }
 
     /// As [#run(long, Path, Map)], for the seed's [ApplicationRun].
     static long runApplication(long seed, Path files, Map<String, Integer> reached) {
-        return run(new Workplace(seed, files, reached), at -> new ApplicationRun(at).run());
+        return run(new Workplace(seed, files, reached, ClusterPast.isDrawn(seed) ? ApplicationRun::age : null),
+                at -> new ApplicationRun(at).run());
     }
 
     private static long run(Workplace at, Consumer<Workplace> steps) {

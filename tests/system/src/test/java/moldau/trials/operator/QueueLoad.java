@@ -46,8 +46,8 @@ final class QueueLoad {
 
     void create(OperatedSite site) {
         site.admin.alterConfigs(Admin.GROUP, GROUP, List.of(new Admin.ConfigOp(DELAY, Admin.ConfigOp.SET, "at")));
-        assertEquals(Map.of(),
-                site.admin.groups().shares().alterOffsets(GROUP, Map.of(new TopicPartition(TOPIC, 0), 0L)));
+        var start = site.admin.offsets(List.of(new TopicPartition(TOPIC, 0)), Admin.EARLIEST);
+        assertEquals(Map.of(), site.admin.groups().shares().alterOffsets(GROUP, start));
     }
 
     /// @return the error code

@@ -66,7 +66,8 @@ final class SiteReader {
 
     private static void readRecords(
             Admin admin, TopicPartition partition, MetadataResponse.Topic topic, long end, TopicModel.Part into) {
-        Supplier<Batch> batches = new StoredBatches(admin, partition, topic.topicId()).between(0, end);
+        long start = admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+        Supplier<Batch> batches = new StoredBatches(admin, partition, topic.topicId()).between(start, end);
         try (var records = new Records()) {
             // Control records count too, because no transaction is written, and some clients hand them out.
             for (Batch batch = batches.get(); batch != null; batch = batches.get()) {

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import moldau.trials.past.LogPast;
+import moldau.trials.past.TopicPast;
 
 /// What one topic must hold. Two topics of the same name are different objects, as they have different ids.
 final class TopicModel {
@@ -65,6 +67,17 @@ final class TopicModel {
     TopicModel(String name, int partitions) {
         this.name = name;
         this.partitions = IntStream.range(0, partitions).mapToObj(_ -> new Part()).toList();
+    }
+
+    static TopicModel of(TopicPast old) {
+        var topic = new TopicModel(old.name(), old.logs().size());
+        for (int i = 0; i < old.logs().size(); i++) {
+            Part part = topic.partitions.get(i);
+            LogPast log = old.logs().get(i);
+            log.records().forEach(it -> part.insert(new Written(it.offset(), it.timestampMs(), it.text())));
+            part.end = log.endOffset();
+        }
+        return topic;
     }
 
     /// Another topic with the same records, offsets and retention.

@@ -63,12 +63,17 @@ final class Workplace {
 
     /// @param reached counts how often each notable thing has happened
     Workplace(long seed, Path files, Map<String, Integer> reached) {
+        this(seed, files, reached, null);
+    }
+
+    /// @param inheritance of the first cluster; null if it is new
+    Workplace(long seed, Path files, Map<String, Integer> reached, OperatedSite.Inheritance inheritance) {
         this.universe = new Universe(seed, Weather.CALM);
         this.chance = new Chance(seed, "operator", 0);
         this.files = files;
         this.reached = reached;
         this.load = new ProducerLoad(universe);
-        this.sites = List.of(new OperatedSite(universe, "west", oneIn(4) ? 2 : 1),
+        this.sites = List.of(new OperatedSite(universe, "west", oneIn(4) ? 2 : 1, Map.of(), inheritance),
                 new OperatedSite(universe, "east", oneIn(4) ? 2 : 1));
         SimHost host = universe.host("operator");
         host.use(bucket);

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import moldau.trials.past.TopicPast;
 import moldau.trials.soak.FaultSchedule.Outage;
 import moldau.trials.torture.Cluster.Broker;
 import moldau.trials.torture.Fault;
@@ -117,7 +118,10 @@ public final class Soak {
     }
 
     private SoakOutcome runRounds() throws Exception {
+        // Seeds that are even begin with a generated past.
+        List<TopicPast> old = options.seed() % 2 == 0 ? cluster.nodes.age(options.seed(), PastLoad::addTo) : List.of();
         cluster.start();
+        if (!old.isEmpty()) loads.add(new PastLoad(cluster, old));
         startLoadsOfPreviousRelease();
         awaitProgress();
         long beganNanos = System.nanoTime();

@@ -55,6 +55,7 @@ final class SoakCluster implements AutoCloseable {
             entry("group.consumer.session.timeout.ms", SESSION_TIMEOUT_MS),
             entry("leader.imbalance.check.interval.seconds", "10"),
             entry("metadata.log.max.snapshot.interval.ms", "120000"),
+            entry("offsets.topic.num.partitions", "4"),
             entry("transaction.state.log.num.partitions", "4"),
             entry("share.coordinator.state.topic.num.partitions", "4"),
             entry("rlmm.config.remote.log.metadata.topic.num.partitions", "4"),

@@ -14,11 +14,16 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import moldau.base.Endpoint;
 import moldau.broker.metadata.Format;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
 import moldau.trials.nodes.Member.Make;
 import moldau.trials.nodes.NewLeaders;
+import moldau.trials.past.ClusterPast;
+import moldau.trials.past.CoordinatorPast;
+import moldau.trials.past.TopicPast;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartitionInfo;
@@ -196,6 +201,20 @@ public final class Cluster implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /// Lets the cluster begin with a past. Call it before the first start.
+    ///
+    /// @param topics adds the test's own topics
+    public List<TopicPast> age(long seed, Function<ClusterPast, List<TopicPast>> topics) throws IOException {
+        var endpoints = new TreeMap<Integer, Endpoint>();
+        for (Broker each : brokers) endpoints.put(each.id(), new Endpoint("127.0.0.1", each.ports().known()));
+        int inSyncMin = Integer.parseInt(plan.settings().getOrDefault("min.insync.replicas", "1"));
+        var past = new ClusterPast(seed, System.currentTimeMillis(), endpoints, inSyncMin);
+        CoordinatorPast.addTo(past, plan.settings(), brokers.size(), List.of());
+        List<TopicPast> added = topics.apply(past);
+        for (Member each : members()) each.inherit(past);
+        return added;
     }
 
     public Cluster start() {
