@@ -9,18 +9,30 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import moldau.base.LogDir;
+import moldau.base.Path;
 import moldau.base.sim.SimDisk;
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
 import moldau.log.tier.RemoteRun;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Head;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A gap of more than 2^31 offsets fits into no batch and no index. Old compacted topics have such gaps.
 final class WideGapTest {
     private static final long FAR = 3_000_000_000L;
 
-    private final SimDisk disk = Written.disk();
-    private final Log log = Written.create(disk, SMALL);
+    /// A host's disk gives its files a time.
+    private final SimDisk disk = new Universe(1, Weather.CALM).host("node").disk(new LogDir("/data"));
+    private Log log;
+
+    @BeforeEach
+    void create() {
+        disk.createDirectory(Path.ROOT);
+        log = Written.create(disk, SMALL);
+    }
 
     @Test
     void anEmptyLogKeepsItsStartAlsoThroughARecovery() {
@@ -34,6 +46,20 @@ final class WideGapTest {
         Log recovered = Written.reopened(disk, SMALL, OpeningHints.unclean(NOW));
         assertEquals(0, recovered.startOffset());
         assertEquals(List.of("a", "b"), values(recovered));
+    }
+
+    @Test
+    void theEmptySegmentBeforeAGapExpiresWithTheRecordsBehindIt() {
+        long createdMs = log.segments.first().newestMs(log.bench());
+        log.settings(SMALL.withRetention(1000, -1));
+        copy(FAR, createdMs - 500, "old");
+        log.roll(NOW);
+        copy(FAR + 1, createdMs, "new");
+        log.highWatermark(log.endOffset());
+        log.removeOld(createdMs);
+        assertEquals(0, log.startOffset());
+        log.removeOld(createdMs + 600);
+        assertEquals(FAR + 1, log.startOffset());
     }
 
     @Test
