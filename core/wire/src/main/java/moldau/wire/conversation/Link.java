@@ -338,7 +338,14 @@ public final class Link {
         }
 
         private void send(Asked asked) {
-            Fitting fitting = asked.reply instanceof Fitting.Parts ? null : OlderBrokers.fit(asked.request, versions);
+            Fitting fitting;
+            try {
+                fitting = asked.reply instanceof Fitting.Parts ? null : OlderBrokers.fit(asked.request, versions);
+            } catch (RuntimeException | Error bug) {
+                if (way.bugs() == null) throw bug;
+                failedToWrite(asked, bug);
+                return;
+            }
             if (fitting instanceof Fitting.Replaced replaced) {
                 Reply parts = replaced.replyFor(asked.reply);
                 for (int i = replaced.requests().size() - 1; i >= 0; i--) {
@@ -350,6 +357,12 @@ public final class Link {
             } else {
                 write(asked);
             }
+        }
+
+        private void failedToWrite(Asked asked, Throwable bug) {
+            way.bugs().failed(bug);
+            waiting.addFirst(asked);
+            fail(Silence.unreachable("an internal error in writing a request to " + to));
         }
 
         private void write(Asked asked) {
@@ -369,9 +382,7 @@ public final class Link {
                 return;
             } catch (RuntimeException | Error bug) {
                 if (way.bugs() == null) throw bug;
-                way.bugs().failed(bug);
-                waiting.addFirst(asked);
-                fail(Silence.unreachable("an internal error in writing a request to " + to));
+                failedToWrite(asked, bug);
                 return;
             }
             hasShareSession |= api == Api.SHARE_FETCH;
