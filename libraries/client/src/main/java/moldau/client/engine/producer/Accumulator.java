@@ -212,12 +212,15 @@ final class Accumulator {
         ProducerBatch batch = lane.filling;
         assert batch.turn == turn : "records of two transactions in a batch of " + lane;
         batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
+        long capacityBefore = batch.capacity();
         int sizeBefore = batch.plainSize();
         batch.append(event, timestampMs, receipt);
         partitioning.took(batch.plainSize() - sizeBefore);
         batch.bytesHeld += size;
         bytesHeld += size;
         setSlack(batch, Math.max(0, batch.capacity() - batch.bytesHeld));
+        // Open batches can fill buffer.memory without taking a spare array, which must then make room.
+        if (batch.capacity() > capacityBefore) builders.shrinkTo(limits.bufferBytes() - bytesHeld - slackBytes);
         lane.sealIfFull(limits);
         if (lane.filling != null && !isFull) return opens ? Added.OPENS : Added.JOINS;
         if (limits.compression().codec() != Codec.NONE && bytesHeld > limits.bufferBytes() / PLAIN_DIVISOR) {

@@ -31,6 +31,11 @@ final class SpareBuilders {
         spare.addLast(builder);
     }
 
+    /// Drops builders until the rest take at most so many bytes.
+    void shrinkTo(long bytes) {
+        while (keptBytes > bytes && !spare.isEmpty()) keptBytes -= spare.removeFirst().capacity();
+    }
+
     void close() {
         isClosed = true;
         spare.clear();
