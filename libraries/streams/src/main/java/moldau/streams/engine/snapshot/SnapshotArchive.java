@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import moldau.base.Digits;
 import moldau.streams.engine.store.Trees;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
@@ -44,7 +43,7 @@ import org.slf4j.LoggerFactory;
 public final class SnapshotArchive {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchive.class);
     private static final String LIST = ".snapshot";
-    private static final Pattern LIST_NAME = Pattern.compile(Digits.LONG + Pattern.quote(LIST));
+    private static final Pattern LIST_NAME = Pattern.compile("\\d{1,18}" + Pattern.quote(LIST));
     /// Two snapshots are kept, because another instance may still be reading the previous one.
     private static final int KEPT = 2;
     private static final Set<PosixFilePermission> OF_OTHERS = PosixFilePermissions.fromString("------rwx");
