@@ -43,13 +43,16 @@ final class FileHarm {
     boolean happen(Fault fault, Machine machine) {
         boolean losesRecords = LOSING_RECORDS.contains(fault.kind());
         if (!machine.isReady() || losesRecords && !budget.comparesLogs()) return false;
+        boolean keepsRunning = fault.kind() == FaultKind.DELETE_OPEN_FILES;
+        long restartNanos = keepsRunning ? 3 * SHUTDOWN_NANOS : SHUTDOWN_NANOS;
+        // A node that has the files open may miss them only at its restart, which healing would call off.
+        if (keepsRunning && aftermath.untilHealedNanos() <= restartNanos) return false;
         if (losesRecords ? !budget.mayLoseDisk(machine) : !budget.mayEnd(machine)) return false;
         var chance = new Chance(stage.plan().seed(), "files", fault.number());
         ClusterImage image = machine.image();
-        boolean keepsRunning = fault.kind() == FaultKind.DELETE_OPEN_FILES;
         if (keepsRunning && areDisksWell(machine)) deleteByHand(logs(machine, image), chance);
         else if (chance.below(2) == 0) machine.stop();
-        aftermath.lasting(keepsRunning ? 3 * SHUTDOWN_NANOS : SHUTDOWN_NANOS, machine, () -> {
+        aftermath.lasting(restartNanos, machine, () -> {
             machine.end();
             if (!keepsRunning && areDisksWell(machine)) harm(fault.kind(), machine, logs(machine, image), chance);
             machine.revive();
