@@ -52,10 +52,13 @@ public final class HistorySample {
     /// The busiest topics first, or the groups that are furthest behind.
     public List<Measured> all(Measured.Kind kind) {
         Measure then = kind == Measured.Kind.GROUP ? Measure.RECORDS_READ : Measure.SIZE;
+        // The keys are computed once, because a node sorts all its groups every ten seconds.
+        record Ranked(Measured of, double weight, double then) {}
         return values.keySet().stream().filter(each -> each.kind() == kind)
-                .sorted(Comparator.comparingDouble(this::weight).thenComparingDouble(each -> known(each, then))
-                        .reversed().thenComparing(Measured::name))
-                .toList();
+                .map(each -> new Ranked(each, weight(each), known(each, then)))
+                .sorted(Comparator.comparingDouble(Ranked::weight).thenComparingDouble(Ranked::then).reversed()
+                        .thenComparing(each -> each.of.name()))
+                .map(Ranked::of).toList();
     }
 
     /// Returns the entries by their priority for storage: the node, and then alternately the busiest topics and groups.

@@ -17,8 +17,13 @@ record GroupLag(String group, int members, boolean isKnown, List<TopicLag> topic
     }
 
     GroupLag timed(UnaryOperator<PartitionLag> time) {
-        return new GroupLag(group, members, isKnown,
-                topics.stream().map(each -> each.with(each.partitions().stream().map(time).toList())).toList());
+        var timed = new ArrayList<TopicLag>(topics.size());
+        for (TopicLag each : topics) {
+            var partitions = new ArrayList<>(each.partitions());
+            partitions.replaceAll(it -> it.records() > 0 ? time.apply(it) : it);
+            timed.add(each.with(partitions));
+        }
+        return new GroupLag(group, members, isKnown, timed);
     }
 
     boolean isSummed() {

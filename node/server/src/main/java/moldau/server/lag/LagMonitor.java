@@ -35,6 +35,8 @@ public final class LagMonitor implements AutoCloseable {
     private static final long QUIET_NANOS = 30_000_000_000L;
     /// A round without groups sends no request, and the first group should not wait long for its metrics.
     private static final long EMPTY_PAUSE_MS = 1_000;
+    /// With so many groups, the node measures half as often. That is still as often as the warnings look.
+    private static final int MANY_GROUPS = 2_000;
 
     private record Result(NavigableMap<String, GroupLag> groups, long atNanos) {}
 
@@ -44,7 +46,7 @@ public final class LagMonitor implements AutoCloseable {
     private final ReadRates rates = new ReadRates();
     private final Periodic job;
     private volatile Result last = new Result(new TreeMap<>(), System.nanoTime());
-    private boolean hasGroups;
+    private int groupCount;
     private boolean hasLoggedFailure;
 
     /// @param node a broker
@@ -55,12 +57,16 @@ public final class LagMonitor implements AutoCloseable {
                 JvmMemory.budget().lagPartitionsMax());
         this.rounds = new LagRounds(node.settings().nodeId(), limits, cluster, node.containment());
         this.job = new Periodic(new JobGuard("lag", node.containment()).expecting(NodeConnection::isExpected, 0),
-                () -> hasGroups ? LagRounds.PAUSE_MS : EMPTY_PAUSE_MS, this::attempt);
+                this::pauseMs, this::attempt);
     }
 
     public void start() {
         node.vitals().lagBoard().open();
         job.start();
+    }
+
+    private long pauseMs() {
+        return groupCount == 0 ? EMPTY_PAUSE_MS : LagRounds.PAUSE_MS * (groupCount < MANY_GROUPS ? 1 : 2);
     }
 
     private void attempt() {
@@ -78,9 +84,9 @@ public final class LagMonitor implements AutoCloseable {
     private void measure(ClusterImage image) {
         long nowNanos = System.nanoTime();
         Vitals.OwnGroups own = node.vitals().groups(image);
-        hasGroups = !own.all().isEmpty();
+        groupCount = own.all().size();
         var groups = new TreeMap<String, GroupLag>();
-        if (hasGroups) {
+        if (groupCount > 0) {
             cluster.ask(Job.LAG_METRICS, admin -> rounds.next(admin, image, own.all()))
                     .forEach(each -> groups.put(each.group(), each));
         }

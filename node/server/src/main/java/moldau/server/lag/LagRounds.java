@@ -36,13 +36,15 @@ final class LagRounds implements AutoCloseable {
     private final int nodeId;
     private final LagTally.Limits limits;
     private final KnownAssignments assignments = new KnownAssignments();
-    private final QueueSurvey queues;
+    private final ShareGroupSurvey queues;
     private final LagAges ages;
+    /// Null before the first round.
+    private LagTally previous;
 
     LagRounds(int nodeId, LagTally.Limits limits, NodeConnection cluster, Containment containment) {
         this.nodeId = nodeId;
         this.limits = limits;
-        this.queues = new QueueSurvey(cluster, containment);
+        this.queues = new ShareGroupSurvey(cluster, containment);
         this.ages = new LagAges(changes -> cluster.consumer(Job.LAG_METRICS, changes), (int) (60_000 / PAUSE_MS));
     }
 
@@ -58,6 +60,8 @@ final class LagRounds implements AutoCloseable {
         if (!brokers.contains(nodeId)) throw new Unreachable("the node does not respond to its own client");
         if (bounds.ends().isDenied()) throw new Refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "end offsets", null);
         var tally = new LagTally(limits, bounds.starts(), bounds.ends(), fetches(admin, groups, bounds));
+        if (previous != null) tally.follow(previous);
+        previous = tally;
         var counted = new ArrayList<GroupLag>(groups.size());
         for (GroupSnapshot each : groups.stream().sorted(LagTally.BY_RANK).toList()) {
             counted.add(GroupPosition.isQueue(each.listing()) ? tally.ofQueue(each, queues.of(each.listing().groupId()))

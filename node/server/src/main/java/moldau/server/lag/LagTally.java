@@ -1,7 +1,9 @@
 package moldau.server.lag;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,12 +39,25 @@ final class LagTally {
     private final MemberFetches fetches;
     private long detailed;
     private long sampled;
+    private final Map<TopicOffsets, TopicLag> counts = new IdentityHashMap<>();
+    /// The counts of the previous round that hold for as long as the offsets are the same.
+    private Map<TopicOffsets, TopicLag> earlier = Map.of();
 
     LagTally(Limits limits, BrokerOffsets starts, BrokerOffsets ends, MemberFetches fetches) {
         this.limits = limits;
         this.starts = starts;
         this.ends = ends;
         this.fetches = fetches;
+    }
+
+    /// Takes over the previous round's counts in the topics whose logs have not changed since.
+    void follow(LagTally previous) {
+        Set<String> same = ends.byTopic().keySet().stream()
+                .filter(topic -> Arrays.equals(ends.byTopic().get(topic), previous.ends.byTopic().get(topic))
+                        && Arrays.equals(starts.byTopic().get(topic), previous.starts.byTopic().get(topic)))
+                .collect(Collectors.toSet());
+        earlier = previous.counts;
+        earlier.keySet().removeIf(each -> !same.contains(each.topic()));
     }
 
     private static long lastCommitMs(GroupSnapshot group) {
@@ -71,20 +86,37 @@ final class LagTally {
             count += each.partitions().length;
         }
         boolean isDetailed = admits(group, count);
-        if (!isDetailed && uncommitted.isEmpty()) {
-            return new GroupLag(name, group.members(), true, committed.stream().map(each -> sample(TopicLag.summed(
-                    each, starts.byTopic().get(each.topic()), ends.byTopic().get(each.topic())))).toList());
+        if (uncommitted.isEmpty()) {
+            var topics = new ArrayList<TopicLag>(committed.size());
+            for (TopicOffsets each : committed) topics.add(count(each, isDetailed));
+            return new GroupLag(name, group.members(), true, topics);
         }
         var all = new ArrayList<PartitionLag>(count);
-        for (TopicOffsets topic : committed) {
-            for (int i = 0; i < topic.partitions().length; i++) {
-                if (topic.offsets()[i] < 0) continue;
-                add(new TopicPartition(topic.topic(), topic.partitions()[i]), topic.offsets()[i], -1, all);
-            }
-        }
+        for (TopicOffsets each : committed) all.addAll(partitions(each));
         Map<TopicPartition, Long> firsts = fetches.firstOffsets(name, members, uncommitted::contains);
         for (TopicPartition each : uncommitted) add(each, -1, firsts.getOrDefault(each, PartitionLag.UNKNOWN), all);
         return byTopic(group, all, isDetailed);
+    }
+
+    private TopicLag count(TopicOffsets offsets, boolean isDetailed) {
+        String topic = offsets.topic();
+        TopicLag lag = earlier.get(offsets);
+        if (lag == null || lag.isDetailed() != isDetailed) {
+            lag = isDetailed ? TopicLag.detailed(topic, partitions(offsets))
+                    : TopicLag.summed(offsets, starts.byTopic().get(topic), ends.byTopic().get(topic));
+        }
+        if (!isDetailed) lag = sample(lag);
+        if (!lag.lacksSample()) counts.put(offsets, lag);
+        return lag;
+    }
+
+    private List<PartitionLag> partitions(TopicOffsets topic) {
+        var all = new ArrayList<PartitionLag>(topic.partitions().length);
+        for (int i = 0; i < topic.partitions().length; i++) {
+            if (topic.offsets()[i] < 0) continue;
+            add(new TopicPartition(topic.topic(), topic.partitions()[i]), topic.offsets()[i], -1, all);
+        }
+        return all;
     }
 
     private void add(TopicPartition at, long offset, long firstFetched, List<PartitionLag> to) {

@@ -1,11 +1,13 @@
 package moldau.server.lag;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,5 +79,22 @@ class LagTallyTest {
                 .ofConsumers(group("g", 1, 0, Long.MAX_VALUE), List.of(member));
 
         assertEquals(List.of(0L, -1L), lag.partitions().map(PartitionLag::records).toList());
+    }
+
+    @Test
+    void aTopicIsCountedAgainOnlyAfterItsLogHasChanged() {
+        GroupSnapshot group = group("g", 0, 0, 4, 2);
+        var grown = new BrokerOffsets(Map.of("t", new long[] {11, 30, -1}), Set.of(1), false);
+        var counts = new ArrayList<TopicLag>();
+        LagTally previous = null;
+        for (BrokerOffsets each : List.of(ends, ends, grown)) {
+            var tally = new LagTally(new LagTally.Limits(99, 99), starts, each, MemberFetches.NONE);
+            if (previous != null) tally.follow(previous);
+            counts.add(tally.ofConsumers(group, List.of()).topics().getFirst());
+            previous = tally;
+        }
+
+        assertSame(counts.get(0), counts.get(1));
+        assertEquals(32, counts.get(2).records());
     }
 }

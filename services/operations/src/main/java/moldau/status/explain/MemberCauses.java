@@ -84,8 +84,9 @@ record MemberCauses(Inquest it, Member member) {
         if (partitions.isEmpty()) return;
         it.found(LagCause.NOT_FETCHING, member, partitions, name(member) + " is in the group, but has not fetched "
                 + names(partitions) + " for at least " + span(idleMs) + ", and its offsets stand still. "
-                + it.lag(partitions), "Take a thread dump of the consumer. It has paused these partitions, is busy"
-                + " with records that it fetched earlier, or cannot reach their leader.");
+                + it.lag(partitions), "Read the consumer's log, and take a thread dump. It has paused these"
+                + " partitions, is busy with records that it has fetched, cannot deserialize one, or cannot reach"
+                + " the leader.");
     }
 
     static String remedy(short error) {

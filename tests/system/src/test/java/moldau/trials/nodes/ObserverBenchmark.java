@@ -40,7 +40,7 @@ class ObserverBenchmark {
     private static final int GROUPS = Integer.getInteger("groups.count", 10_000);
     private static final int PARTITIONS = 100;
     private static final int SCRAPES = 3;
-    private static final int REQUESTS = 20_000;
+    private static final int REQUESTS = 10_000;
     private static final Path HERE = Path.of("../..").toAbsolutePath().normalize();
 
     @TempDir
@@ -118,13 +118,13 @@ class ObserverBenchmark {
                 Admin admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()))) {
             admin.createTopic(new Admin.NewTopic("t", 1, (short) 1, Map.of()), false);
             var costs = new TreeMap<Boolean, List<Long>>();
-            for (int round = 0; round < 16; round++) {
+            for (int round = 0; round < 40; round++) {
                 boolean isOn = round % 4 == 0 || round % 4 == 3;
                 admin.alterConfigs(Admin.BROKER, "",
                         List.of(new Admin.ConfigOp("moldau.observer.enable", Admin.ConfigOp.SET, "" + isOn)));
                 long cpuMs = cpuMs(node);
                 exchange(node, REQUESTS, _ -> "steady");
-                if (round >= 4) costs.computeIfAbsent(isOn, _ -> new ArrayList<>()).add(cpuMs(node) - cpuMs);
+                if (round >= 8) costs.computeIfAbsent(isOn, _ -> new ArrayList<>()).add(cpuMs(node) - cpuMs);
             }
             System.out.println("measured: ms of CPU for each round, by whether the node observes: " + costs);
             long bytes = liveBytes(node);

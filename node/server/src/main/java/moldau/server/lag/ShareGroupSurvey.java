@@ -19,11 +19,14 @@ import moldau.status.GroupPosition;
 import moldau.status.LagCount;
 import moldau.status.MemberFetches;
 import moldau.status.PartitionLag;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Measures this node's share groups. Their state lies with other brokers, which may be slow, so this runs beside the
 /// rounds of [LagRounds] and holds none of them up for long.
-final class QueueSurvey implements AutoCloseable {
+final class ShareGroupSurvey implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ShareGroupSurvey.class);
     private static final long PATIENCE_MS = 1_000;
     private static final long KEPT_NANOS = 60_000_000_000L;
 
@@ -35,7 +38,7 @@ final class QueueSurvey implements AutoCloseable {
     /// Null before the first survey.
     private Thread running;
 
-    QueueSurvey(NodeConnection cluster, Containment containment) {
+    ShareGroupSurvey(NodeConnection cluster, Containment containment) {
         this.cluster = cluster;
         this.guard = new JobGuard("lag of share groups", containment).expecting(NodeConnection::isExpected, 0);
     }
@@ -58,8 +61,9 @@ final class QueueSurvey implements AutoCloseable {
         for (String each : groups) {
             try {
                 positions.put(each, GroupPosition.ofQueue(admin, each));
-            } catch (Refused | Unreachable _) {
-                results.remove(each);
+            } catch (Refused | Unreachable e) {
+                // A silent leader holds up the whole response until it is fenced. The last result bridges that time.
+                LOG.debug("The offsets of a share group are not known", e);
             }
         }
         LogBounds bounds = LogBounds.ask(admin, image, List.of(),

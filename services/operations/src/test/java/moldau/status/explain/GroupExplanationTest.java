@@ -1,0 +1,145 @@
+package moldau.status.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.client.GroupDescription;
+import moldau.client.TopicPartition;
+import moldau.status.MemberFetches;
+import moldau.status.ObservedClients;
+import moldau.status.PartitionLag;
+import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeClusterResponse.Client;
+import moldau.wire.message.DescribeClusterResponse.ClientPage;
+import moldau.wire.message.DescribeClusterResponse.Event;
+import moldau.wire.message.DescribeClusterResponse.GroupActivity;
+import moldau.wire.message.DescribeClusterResponse.Position;
+import moldau.wire.message.DescribeClusterResponse.QueuePartition;
+import moldau.wire.message.DescribeClusterResponse.Reader;
+import org.junit.jupiter.api.Test;
+
+/// The rules on made-up samples of a group whose one member stands at offset 40 of 100.
+class GroupExplanationTest {
+    private static final TopicPartition AT = new TopicPartition("orders", 0);
+    private static final GroupDescription.Member MEMBER = new GroupDescription.Member("m", "", "", "rdkafka", "/h",
+            GroupDescription.Speaks.CLASSIC, 0, List.of(), "", List.of(AT), List.of());
+    private static final DescribeClusterResponse.Member HEARD =
+            new DescribeClusterResponse.Member("m", 1_000, 3_000, true, false);
+    private static final Reader IDLE = reader(1, 40, 60_000);
+    private static final Reader AHEAD = reader(2, 100, 0);
+
+    private GroupActivity activity = GroupActivity.DEFAULT.withIsCoordinator(true).withMembers(List.of(HEARD));
+    private String protocol = "consumer";
+    private String state = "Stable";
+    private String host = "h";
+    private String lookalike;
+    private long stable = 100;
+
+    private static Reader reader(int id, long offset, long idleMs) {
+        return Reader.DEFAULT.withId(id).withPositions(List.of(Position.DEFAULT.withTopic("orders")
+                .withOffset(offset).withFirstAgeMs(600_000).withIdleMs(idleMs)));
+    }
+
+    private GroupSample sample(long atMs, Reader... readers) {
+        var observed = new ObservedClients(new TreeMap<>(), new TreeMap<>());
+        if (activity.isCoordinator()) {
+            observed.byBroker().put(1, ClientPage.DEFAULT.withClients(
+                    List.of(Client.DEFAULT.withClientId("rdkafka").withHost(host).withReaders(List.of(readers)))));
+        }
+        var group =
+                new GroupDescription("g", GroupDescription.Type.CLASSIC, protocol, state, "", 0, 0, List.of(MEMBER));
+        var at = new GroupSample.Partition(PartitionLag.of(AT, 40, -1, 0, 100), 1, 0, stable, false, null, lookalike);
+        return new GroupSample(atMs, group, new TreeMap<>(Map.of(AT, at)), new MemberFetches(observed), activity,
+                List.of(), List.of());
+    }
+
+    private String causes(Reader... readers) {
+        GroupExplanation found = GroupExplanation.of(sample(0, readers), sample(10_000, readers));
+        return found.findings().isEmpty() ? found.verdict().name()
+                : found.findings().stream().map(each -> each.cause().word()).collect(Collectors.joining(" "));
+    }
+
+    /// @param story such as `joined:a left:a`, one second apart and up to now
+    private void happened(String story) {
+        List<String> steps = List.of(story.split(" "));
+        activity = activity.withEvents(IntStream.range(0, steps.size()).mapToObj(i -> Event.DEFAULT.withHost("h")
+                .withChange(steps.get(i).split(":")[0]).withMemberId(steps.get(i).split(":")[1])
+                .withAgeMs(1_000L * (steps.size() - i))).toList());
+    }
+
+    @Test
+    void nobodyIsBlamedIfTheFetchesMayBeAnothers() {
+        assertEquals(List.of("not-fetching", "not-fetching", "not-committing", "CAUSE_NOT_VISIBLE"),
+                List.of(causes(), causes(IDLE), causes(AHEAD), causes(IDLE, AHEAD)));
+        assertEquals("CAUSE_NOT_VISIBLE", causes(Reader.DEFAULT.withIsPartial(true)));
+        lookalike = "other";
+        assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
+        lookalike = null;
+        host = "behind another gateway";
+        assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
+    }
+
+    @Test
+    void aGroupGetsThreeOfItsOwnIntervalsToCommit() {
+        activity = activity.withCommitsRegularly(true).withCommitIntervalMs(300_000)
+                .withCommits(List.of(new DescribeClusterResponse.Commit("orders", 0, 200_000)));
+        assertEquals("NOT_STUCK", causes(AHEAD));
+        activity = activity.withCommitIntervalMs(60_000);
+        assertEquals("not-committing", causes(AHEAD));
+    }
+
+    @Test
+    void aMemberWithoutHeartbeatsIsNotCalledAlive() {
+        activity = activity.withMembers(List.of(HEARD.withSilentMs(12_000).withIsConnected(false)));
+        assertEquals("member-silent", causes());
+    }
+
+    @Test
+    void aRollingRestartIsNoLoopOfRebalances() {
+        state = "PreparingRebalance";
+        happened("joined:a joined:b joined:c left:a joined:d left:b joined:e left:c joined:f");
+        assertEquals("CAUSE_NOT_VISIBLE", causes());
+        happened("joined:a expired:a joined:b left:b joined:c overdue:c");
+        assertEquals("repeated-rebalances", causes());
+        happened("joined:a" + " rejoined:a".repeat(5));
+        assertEquals("repeated-rebalances", causes());
+    }
+
+    @Test
+    void aRebalanceNamesWhomItWaitsForAndWhoWasRefused() {
+        state = "PreparingRebalance";
+        activity = activity.withMembers(List.of(HEARD.withIsAwaited(true)));
+        happened("refused:b");
+        assertEquals("refused rebalance-waits", causes());
+    }
+
+    @Test
+    void anOpenTransactionHoldsOnlyThoseWhoReadCommitted() {
+        stable = 40;
+        assertEquals("open-transaction", causes(reader(1, 40, 0).withReadsCommitted(true)));
+        assertEquals("not-committing", causes(AHEAD));
+    }
+
+    @Test
+    void standardRequestsShowATransactionButNoFetches() {
+        activity = GroupActivity.DEFAULT;
+        assertEquals("CAUSE_NOT_VISIBLE", causes());
+        stable = 40;
+        assertEquals("open-transaction", causes());
+    }
+
+    @Test
+    void aQueueWaitsForItsWorkersItsLocksOrALimit() {
+        protocol = "share";
+        assertEquals("not-fetching", causes());
+        var locked = QueuePartition.DEFAULT.withTopic("orders").withLocked(5).withFirstOwner("m");
+        activity = activity.withQueues(List.of(locked));
+        assertEquals("queue-locks", causes());
+        activity = activity.withQueues(List.of(locked.withShortage("Raise the heap.")));
+        assertEquals("queue-limit", causes());
+    }
+}
