@@ -33,12 +33,16 @@ public final class GroupEventLog {
     private final Map<Subject, Event> withheld = new LinkedHashMap<>();
 
     public GroupEventLog(ObserverSwitch state, Loop loop, Clock clock) {
-        this(line -> LOG.info("{}", line), task -> loop.at(clock.nanosIn(PERIOD_MS), state.task(task)));
+        this(line -> LOG.info("{}", line), task -> schedule(state.task(task), loop, clock));
     }
 
     GroupEventLog(Consumer<String> lines, Consumer<Task> afterPeriod) {
         this.lines = lines;
         this.afterPeriod = afterPeriod;
+    }
+
+    private static void schedule(Task summary, Loop loop, Clock clock) {
+        loop.at(clock.nanosIn(PERIOD_MS), summary);
     }
 
     void write(String group, Event event) {

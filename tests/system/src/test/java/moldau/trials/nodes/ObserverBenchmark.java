@@ -31,14 +31,17 @@ import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Request;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Measures what monitoring costs a node, in CPU time and heap. `-Dprevious=DIRECTORY` names a built earlier release to
 /// compare the cost of lag with.
 @Tag("long")
+@Timeout(1_800)
 class ObserverBenchmark {
     private static final int GROUPS = Integer.getInteger("groups.count", 10_000);
     private static final int PARTITIONS = 100;
+    private static final int WARMING_SCRAPES = 5;
     private static final int SCRAPES = 3;
     private static final int REQUESTS = 10_000;
     private static final Path HERE = Path.of("../..").toAbsolutePath().normalize();
@@ -88,15 +91,14 @@ class ObserverBenchmark {
         }
     }
 
-    /// The first scrape and the pause after it only warm the node up.
+    /// The first scrapes only warm the node up. Code that runs so rarely takes minutes to be compiled.
     private void scrape(String what, Member node) throws Exception {
-        Thread.sleep(30_000);
         long cpuMs = 0;
         long beganNanos = 0;
         var sizes = new ArrayList<String>();
-        for (int i = 0; i <= SCRAPES; i++) {
+        for (int i = 0; i < WARMING_SCRAPES + SCRAPES; i++) {
             long nowNanos = System.nanoTime();
-            if (i == 1) {
+            if (i == WARMING_SCRAPES) {
                 cpuMs = cpuMs(node);
                 beganNanos = nowNanos;
             }
