@@ -13,6 +13,7 @@ import moldau.registry.rest.RestResponse;
 import moldau.wire.batch.SchemaMark;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.config.ConfigDef.CaseInsensitiveValidString;
 import org.apache.kafka.common.config.ConfigDef.Importance;
 import org.apache.kafka.common.config.ConfigDef.Type;
 import org.apache.kafka.connect.errors.DataException;
@@ -28,6 +29,8 @@ final class ConverterSettings {
     private static final String METADATA = "connect.meta.data";
     private static final String KEEP_NULLS = "ignore.default.for.nullables";
     private static final String OPTIONAL_KEYS = "allow.optional.map.keys";
+    private static final String DECIMALS = "decimal.format";
+    private static final String BASE64 = "BASE64";
     private static final String CUT_TIMES = "cut.times.to.milliseconds";
     private static final String USER_INFO = "basic.auth.user.info";
     private static final String TOKEN = "bearer.auth.token";
@@ -46,6 +49,8 @@ final class ConverterSettings {
             .define(METADATA, Type.BOOLEAN, true, Importance.LOW, "Whether schemas get connect.* properties.")
             .define(KEEP_NULLS, Type.BOOLEAN, true, Importance.LOW, "Whether null stays null despite a default.")
             .define(OPTIONAL_KEYS, Type.BOOLEAN, false, Importance.LOW, "Whether optional keys make an Avro map.")
+            .define(DECIMALS, Type.STRING, "", CaseInsensitiveValidString.in("", BASE64, "NUMERIC"), Importance.LOW,
+                    "How a source writes Connect's decimals in JSON.")
             .define(CUT_TIMES, Type.BOOLEAN, false, Importance.LOW, "Whether a sink gets finer times as times.");
     /// Further settings, with the values that are honoured or say what the converter does anyway.
     private static final Map<String, String> HONOURED_VALUES = Map.of(
@@ -143,6 +148,12 @@ final class ConverterSettings {
 
     boolean allowsOptionalMapKeys() {
         return values.getBoolean(OPTIONAL_KEYS);
+    }
+
+    /// By default only keys have Confluent's Base64, because they must keep their bytes. It does not fit the schema.
+    boolean writesDecimalsInBase64() {
+        String format = values.getString(DECIMALS);
+        return format.isEmpty() ? part == SchemaMark.KEY : format.equalsIgnoreCase(BASE64);
     }
 
     boolean cutsTimes() {

@@ -119,8 +119,7 @@ public final class RegistryConversion implements Converter {
         if (targets.size() == SCHEMAS_MAX) targets.clear();
         try {
             SourceVersions.Target target = targets.computeIfAbsent(written, _ -> versions.of(topic, written.schema));
-            Object plain = new SourceValues(target.format(), settings).plain(schema, value, target.declaration());
-            return SchemaMark.before(target.id(), target.schema().encode(plain, null));
+            return SchemaMark.before(target.id(), SourceValues.encode(schema, value, target, settings));
         } catch (RegistryError e) {
             throw failure(e);
         } catch (IllegalArgumentException e) {

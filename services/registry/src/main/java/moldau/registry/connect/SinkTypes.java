@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import moldau.base.Printable;
 import moldau.registry.format.ConnectMetadata;
@@ -235,15 +236,14 @@ final class SinkTypes {
         return fields;
     }
 
-    /// A struct gets no default. That would need the schema that it is a part of, and Connect's own converters and
-    /// checks reject it.
     private SinkType struct(DataType.Fields record, Declaration place) {
         Map<String, SinkType> fields = fields(record);
         SchemaBuilder builder = SchemaBuilder.struct().name(isFromConnect(record) ? null : record.name());
         if (path.isEmpty() && place.connect().version() == null) builder.version(version);
         fields.forEach((name, type) -> builder.field(name, type.schema()));
-        Schema schema = described(builder, place).build();
-        return new SinkType(schema, value -> {
+        described(builder, place);
+        Schema schema = place.connect().hasDefault() ? new StructWithDefault(builder) : builder.build();
+        var whole = new SinkType(schema, value -> {
             var struct = new Struct(schema);
             var given = (Map<?, ?>) unnamed(value);
             fields.forEach((name, type) -> struct.put(name,
@@ -251,6 +251,8 @@ final class SinkTypes {
             for (Object name : given.keySet()) if (!fields.containsKey(name)) warnOfUndeclared((String) name);
             return struct;
         });
+        if (schema instanceof StructWithDefault it) tellDefault(whole, place, it::setDefault);
+        return whole;
     }
 
     private void warnOfUndeclared(String name) {
@@ -264,15 +266,17 @@ final class SinkTypes {
     }
 
     private static SinkType withDefault(SchemaBuilder builder, Declaration place, UnaryOperator<Object> conversion) {
-        var type = new SinkType(described(builder, place).build(), conversion);
+        tellDefault(new SinkType(described(builder, place).build(), conversion), place, builder::defaultValue);
+        return new SinkType(builder.build(), conversion);
+    }
+
+    private static void tellDefault(SinkType type, Declaration place, Consumer<Object> schema) {
         Object given = place.connect().hasDefault() ? place.defaultValue().get() : null;
-        if (given == null) return type;
         try {
-            return new SinkType(builder.defaultValue(type.value(given, "a default")).build(), conversion);
+            if (given != null) schema.accept(type.value(given, "a default"));
         } catch (DataException e) {
             LOG.warn("The sink is not told of the default {}, which does not fit its type",
                     Printable.of(PlainJson.write(given)));
-            return type;
         }
     }
 
@@ -286,6 +290,8 @@ final class SinkTypes {
         if (builder.name() == null) builder.name(noted.name());
         if (builder.version() == null) builder.version(noted.version());
         builder.doc(noted.doc()).parameters(noted.parameters());
-        return place.isRequired() ? builder : builder.optional();
+        // A sink can add a column only if it is optional or has a default.
+        boolean isRequired = place.isRequired() && (noted.hasDefault() || place.defaultValue().get() == null);
+        return isRequired ? builder : builder.optional();
     }
 }

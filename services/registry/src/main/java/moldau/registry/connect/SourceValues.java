@@ -20,6 +20,7 @@ import moldau.registry.format.DataType;
 import moldau.registry.format.Declaration;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.PlainJson;
+import moldau.wire.batch.SchemaMark;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
@@ -27,10 +28,23 @@ import org.apache.kafka.connect.data.Struct;
 import org.apache.kafka.connect.data.Time;
 
 /// Turns a source's values into the JSON values that a schema of this format encodes.
-record SourceValues(SchemaType format, ConverterSettings settings) {
+///
+/// @param inBase64 whether Connect's decimals become Base64 where JSON Schema declares them as numbers
+record SourceValues(SchemaType format, ConverterSettings settings, boolean inBase64) {
+    /// Returns the bytes that follow the schema's id.
+    static byte[] encode(Schema schema, Object value, SourceVersions.Target target, ConverterSettings settings) {
+        Object plain = new SourceValues(target.format(), settings, false).plain(schema, value, target.declaration());
+        byte[] valid = target.schema().encode(plain, null);
+        if (target.format() != SchemaType.JSON || !settings.writesDecimalsInBase64()) return valid;
+
+        // Base64 would fail the validation, so the value was validated with its numbers.
+        Object spelled = new SourceValues(target.format(), settings, true).plain(schema, value, target.declaration());
+        return PlainJson.write(spelled).getBytes(StandardCharsets.UTF_8);
+    }
+
     /// @param schema null for data without one
     /// @param place what the registered schema declares here
-    Object plain(Schema schema, Object value, Declaration place) {
+    private Object plain(Schema schema, Object value, Declaration place) {
         DataType target = place.type();
         return switch (value) {
             case null -> null;
@@ -90,7 +104,7 @@ record SourceValues(SchemaType format, ConverterSettings settings) {
                 && target.equals(new DataType.Decimal(SourceSchema.DEFAULT_PRECISION, number.scale()))) {
             return number.unscaledValue().toByteArray();
         }
-        if (!(target instanceof DataType.Logical logical) || logical.isNumber()) return number;
+        if (!(target instanceof DataType.Logical logical) || logical.isNumber() && !inBase64) return number;
         return switch (logical.type()) {
             case DECIMAL_BYTES -> unscaled(number, logical.scale());
             case DECIMAL_DIGITS -> Map.of("value", number.toPlainString());
@@ -126,7 +140,7 @@ record SourceValues(SchemaType format, ConverterSettings settings) {
             Map<String, Object> both = entry(
                     plain(schema == null ? null : schema.keySchema(), each.getKey(), fieldOf(entry, "key")),
                     plain(elementOf(schema), each.getValue(), fieldOf(entry, "value")));
-            if (format != SchemaType.AVRO) both.values().removeIf(Objects::isNull);
+            if (!writesNull(fieldOf(entry, "value"))) both.values().removeIf(Objects::isNull);
             return both;
         }).toList();
     }
@@ -150,6 +164,13 @@ record SourceValues(SchemaType format, ConverterSettings settings) {
         return object;
     }
 
+    /// JSON Schema may allow a missing field but not null. Confluent's converter, which numbers the fields, writes
+    /// null. That matters for the bytes of a key, and where a missing field would get its default.
+    private boolean writesNull(Declaration place) {
+        return format == SchemaType.AVRO || place.connect().index() != null
+                && (settings.part == SchemaMark.KEY || place.connect().hasDefault());
+    }
+
     /// A column that is null must not become its default.
     static Object valueOf(Struct struct, Field field) {
         return field.schema().isOptional() ? struct.getWithoutDefault(field.name()) : struct.get(field);
@@ -162,10 +183,7 @@ record SourceValues(SchemaType format, ConverterSettings settings) {
             boolean isScrubbed = target.field(each.name()) == DataType.Simple.ANY && settings.scrubsNames();
             String name = isScrubbed ? SourceSchema.scrubbed(each.name()) : each.name();
             Declaration place = fieldOf(target, name);
-            // Null is written only where a missing field would get its default. JSON Schema may allow a missing field
-            // but not null.
-            boolean hasDefault = place.connect().hasDefault() && place.connect().index() != null;
-            if (value == null && format != SchemaType.AVRO && !hasDefault) continue;
+            if (value == null && !writesNull(place)) continue;
             fields.put(name, plain(each.schema(), value, place));
         }
         return fields;

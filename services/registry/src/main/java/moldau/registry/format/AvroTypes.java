@@ -25,11 +25,14 @@ final class AvroTypes {
         var properties = new HashMap<>(only.getObjectProps());
         Object ofConnect = properties.get(ConnectMetadata.DEFAULT);
         boolean hasDefault = field != null && field.hasDefaultValue();
-        if (hasDefault && !schema.isNullable()) properties.put(ConnectMetadata.DEFAULT, true);
+        DataType type = of(schema);
+        if (hasDefault && !schema.isNullable() && ConnectMetadata.adoptsDefaultOf(type)) {
+            properties.put(ConnectMetadata.DEFAULT, true);
+        }
         Supplier<Object> defaultValue = hasDefault && (ofConnect == null || !schema.isNullable())
                 ? () -> AvroDefaults.alone(field).get(field.name())
                 : ofConnect == null ? Declaration.NO_DEFAULT : () -> AvroDefaults.decoded(only, ofConnect);
-        return new Declaration(of(schema), !schema.isNullable(), defaultValue, ConnectMetadata.of(properties));
+        return new Declaration(type, !schema.isNullable(), defaultValue, ConnectMetadata.of(properties));
     }
 
     /// The one branch of a union that is not null; otherwise the schema itself.

@@ -41,6 +41,13 @@ public record ConnectMetadata(String name, Integer version, String doc, String t
                 properties.containsKey(DEFAULT), mapKey(properties.get(MAP_KEY)));
     }
 
+    /// Whether a default that no source has noted belongs to the Connect schema too. JDBC sinks cannot create a column
+    /// for a list that has a default, and `[]` is common in the schemas of applications.
+    static boolean adoptsDefaultOf(DataType type) {
+        return !(type instanceof DataType.ListOf || type instanceof DataType.MapOf
+                || type.spelled() instanceof DataType.Fields);
+    }
+
     private static Declaration mapKey(Object noted) {
         if (!(noted instanceof Map)) return null;
         Map<String, Object> properties = JsonFields.of(noted).all();

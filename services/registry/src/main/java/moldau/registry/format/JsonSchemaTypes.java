@@ -21,7 +21,11 @@ final class JsonSchemaTypes {
     Declaration declaration(Object schema) {
         Map<String, Object> notes = annotations(schema);
         Object given = notes.get("default");
-        return new Declaration(of(schema), false, given == null ? Declaration.NO_DEFAULT : () -> given, connect(notes));
+        DataType type = of(schema);
+        if (!notes.containsKey(ConnectMetadata.INDEX) && !ConnectMetadata.adoptsDefaultOf(type)) {
+            notes.remove("default");
+        }
+        return new Declaration(type, false, given == null ? Declaration.NO_DEFAULT : () -> given, connect(notes));
     }
 
     /// The keywords of a schema, together with those of the one schema that it refers to or makes nullable. It has

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -186,6 +188,59 @@ class RegistryConversionTest {
 
         ids.forEach((topic, id) -> assertArrayEquals(ByteBuffer.allocate(6).putInt(1, id).put(5, (byte) 14).array(),
                 converter(true).fromConnectData(topic, key, new Struct(key).put("id", 7)), topic));
+    }
+
+    @Test
+    void jsonKeysHaveConfluentsDecimalsAndNulls() {
+        registry.register("fees-key", new SchemaDefinition("JSON", """
+                {"type":"object","properties":{"b":{"connect.index":1,"oneOf":[{"type":"null"},{"type":"string"}]},
+                 "a":{"type":"number","title":"org.apache.kafka.connect.data.Decimal","connect.index":0,
+                  "connect.type":"bytes","connect.parameters":{"scale":"2"}}}}""", List.of(), null, null),
+                false, Map.of());
+        Schema key = SchemaBuilder.struct().field("a", Decimal.schema(2)).field("b", Schema.OPTIONAL_STRING_SCHEMA)
+                .build();
+        Struct value = new Struct(key).put("a", new BigDecimal("1.50"));
+
+        Map.of("\"AJY=\"", converter(true), "1.50", converter(true, "decimal.format=numeric")).forEach((a, each) -> {
+            byte[] bytes = each.fromConnectData("fees", key, value);
+
+            assertEquals("{\"a\":" + a + ",\"b\":null}",
+                    new String(bytes, 5, bytes.length - 5, StandardCharsets.UTF_8));
+            assertEquals("Struct{a=1.50}", each.toConnectData("fees", bytes).value().toString());
+        });
+    }
+
+    @Test
+    void aStructKeepsItsDefault() {
+        for (SchemaBuilder point : List.of(SchemaBuilder.struct(), SchemaBuilder.struct().optional())) {
+            point.field("x", Schema.INT8_SCHEMA).field("day", Date.builder().optional().build());
+            point.defaultValue(new Struct(point).put("x", (byte) 7).put("day", new java.util.Date(0)));
+            Schema row = SchemaBuilder.struct().field("at", point.build()).build();
+            String topic = "point-" + point.isOptional();
+
+            Struct back = read(topic, converter().fromConnectData(topic, row, new Struct(row)));
+
+            back.validate();
+            assertEquals(RandomConnectData.described(row), RandomConnectData.described(back.schema()));
+            assertEquals((byte) 7, ((Struct) back.get("at")).get("x"));
+        }
+    }
+
+    /// Debezium's JDBC sink fails on the default of a list, and cannot add a required column without a default.
+    @Test
+    void anApplicationsListIsOptionalInsteadOfHavingADefault() {
+        register("tags-avro", "AVRO", """
+                {"type":"record","name":"R","fields":[
+                 {"name":"tags","type":{"type":"array","items":"string"},"default":[]}]}""");
+        register("tags-json", "JSON", """
+                {"type":"object","properties":{"tags":{"type":"array","items":{"type":"string"},"default":[]}}}""");
+        for (String topic : List.of("tags-avro", "tags-json")) {
+            Struct back = read(topic, converter().fromConnectData(topic, null, Map.of("tags", List.of("a"))));
+
+            assertNull(back.schema().field("tags").schema().defaultValue());
+            assertTrue(back.schema().field("tags").schema().isOptional());
+            assertEquals(List.of("a"), back.get("tags"));
+        }
     }
 
     @Test
