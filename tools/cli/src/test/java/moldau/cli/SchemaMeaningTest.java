@@ -101,6 +101,13 @@ class SchemaMeaningTest extends CommandsOnNode {
                 select coalesce(a.due, today()) from cdc where a.due in (select date '2026-01-01') => ['2026-01-01']
                 select case a.due when '2026-01-01' then 1 end, a.due = '20454' from cdc limit 1 => [1,true]
                 select epoch_ms(a.ts // 1000)::date, now() - a.ts > '1 day' from cdc limit 1 => ['1970-01-02',true]
+                with p as (select '2026-03-01 10:00' since) select id from cdc, p where a.tz > since => [2]
+                select id from cdc where made between '2026-03-01' || ' 12:00' and '2026-03-02' => [2]
+                select id from cdc where made > epoch_ms(1772366400000) => [2]
+                select count(*) from cdc where a.tz < lower('X') => [2]
+                select a->>'tz' from cdc where (a->>'$.tz') > '2026-03-01 10:00' => ['2026-03-01T10:00:00.5Z']
+                select a->>'tz' x from cdc group by all order by x limit 1 => ['2026-03-01T10:00:00Z']
+                select max(a->>'tz') from cdc where (a->>'tz') <> '' => ['2026-03-01T10:00:00.5Z']
                 select sum(a.n), sum(a.k) from cdc => [3.5,2500]
                 select a.n, a->>'$.k' from cdc limit 1 => [1.5,'DA==']
                 select column_type from (describe select a.due from cdc order by made) => ['BIGINT']""");

@@ -220,6 +220,8 @@ final class NameScope {
         return switch (function) {
             case "min", "max" -> arguments.size() == 1 ? first : Origin.UNKNOWN;
             case "nullif" -> first;
+            case "->>", "json_extract_string" ->
+                    arguments.getLast().string() instanceof String path ? first.textAt(path) : Origin.UNKNOWN;
             case "greatest", "least", "ifnull" -> common(arguments.stream());
             case "if" -> common(arguments.stream().skip(1));
             case "unnest" -> arguments.size() == 1 ? first.element() : Origin.UNKNOWN;

@@ -31,6 +31,15 @@ record Origin(SqlType type, DataType declared, TopicTable table, List<String> pa
         return isJson() ? below(type, declared.field(name), name) : element();
     }
 
+    /// What `->>` takes out by a name or a path such as `$.a.b`. Only a declared timestamp is more than a text.
+    Origin textAt(String jsonPath) {
+        Origin part = this;
+        for (String each : jsonPath.replaceFirst("^\\$\\.", "").split("\\.")) {
+            part = part.below(ColumnType.TEXT, part.declared.field(each), each);
+        }
+        return part.declared.logical() != null && part.spelling() == LogicalType.TIMESTAMP_TEXT ? part : UNKNOWN;
+    }
+
     Origin element() {
         return switch (type) {
             case SqlType.ListOf list -> below(list.element(), declared.element(), ELEMENT);

@@ -201,24 +201,30 @@ final class TimeRewriting {
         if (!hasTime && !comparesTimes(node, fields, literals)) return copy;
         boolean keepsNanos = !hasTime && fields.stream().allMatch(TimeRewriting::hasNanos)
                 && literals.stream().allMatch(each -> ColumnType.NANO_TIME.timeCell(each) != null);
-        boolean isTextWithLiteral = !hasTime && !literals.isEmpty() && fields.stream().allMatch(Origin::isText);
+        boolean isTextWithText = !hasTime && fields.size() < origins.size()
+                && fields.stream().allMatch(Origin::isText);
         var operands = new ArrayList<SyntaxTree>();
         for (SyntaxTree each : copy.operands()) {
-            Origin origin = isTextWithLiteral ? fields.getFirst() : origins.get(operands.size());
+            Origin origin = isTextWithText ? fields.getFirst() : origins.get(operands.size());
             boolean converts = hasTime ? isConverted(origin) : origin.spelling() != null;
-            operands.add(converts ? filled(TimeConversions.forComparison(origin.spelling(), keepsNanos), each) : each);
+            SyntaxTree value = isTextWithText ? filled("$1::varchar", each) : each;
+            operands.add(converts ? filled(TimeConversions.forComparison(origin.spelling(), keepsNanos), value) : each);
         }
         // A text that is no time is still compared as a text.
-        return isTextWithLiteral ? filled("coalesce($1, $2)", copy.withOperands(operands), copy)
+        return isTextWithText ? filled("coalesce($1, $2)", copy.withOperands(operands), copy)
                 .with("alias", copy.text("alias")) : copy.withOperands(operands);
     }
 
-    /// Whether a comparison of fields and literals means times, although none of its operands is one in SQL.
+    /// Whether a comparison means times, although none of its operands is one in SQL.
     private static boolean comparesTimes(SyntaxTree node, List<Origin> fields, List<String> literals) {
-        if (fields.size() + literals.size() < node.operands().size()) return false;
+        boolean isOrdering = ORDERING.matcher(node.text("type")).matches();
+        if (fields.size() + literals.size() < node.operands().size()) {
+            // A computed bound is a time wherever its text is one.
+            return isOrdering && fields.stream().allMatch(each -> each.isText() && holdsTimes(each));
+        }
         if (!literals.isEmpty()) return literals.stream().allMatch(each -> isTime(each, fields.getFirst()));
         boolean areAlike = fields.stream().map(Origin::spelling).distinct().count() == 1;
-        if (areAlike && !(fields.getFirst().isText() && ORDERING.matcher(node.text("type")).matches())) return false;
+        if (areAlike && !(fields.getFirst().isText() && isOrdering)) return false;
         return fields.stream().allMatch(TimeRewriting::holdsTimes);
     }
 
