@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 
@@ -20,6 +22,9 @@ import moldau.client.TopicPartition;
 /// @param ends empty once the records are known to be written
 record JournalEntry(List<RecordSet.Member> records, Map<TopicPartition, Long> ends) {
     static final int RECORDS_MAX = 1_000;
+
+    private static final Pattern END = Pattern.compile("end \\S+ \\d{1,9} " + Digits.LONG);
+    private static final Pattern RECORDS = Pattern.compile("records \\S+ \\d{1,9} " + Digits.LONG + " \\d{1,4}");
 
     static JournalEntry sent(List<RecordSet.Member> records) {
         return new JournalEntry(records, Map.of());
@@ -53,9 +58,9 @@ record JournalEntry(List<RecordSet.Member> records, Map<TopicPartition, Long> en
         String text = stored.value() == null ? "" : new String(stored.value(), UTF_8);
         for (String line : text.lines().toList()) {
             String[] words = line.split(" ");
-            if (line.matches("end \\S+ \\d{1,9} \\d{1,18}")) {
+            if (END.matcher(line).matches()) {
                 ends.put(new TopicPartition(words[1], Integer.parseInt(words[2])), Long.parseLong(words[3]));
-            } else if (line.matches("records \\S+ \\d{1,9} \\d{1,18} \\d{1,4}") && records.size() < RECORDS_MAX) {
+            } else if (RECORDS.matcher(line).matches() && records.size() < RECORDS_MAX) {
                 var first = new RecordSet.Member(words[1], Integer.parseInt(words[2]), Long.parseLong(words[3]));
                 for (int i = 0; i < Integer.parseInt(words[4]); i++) records.add(after(first, i));
             } else {

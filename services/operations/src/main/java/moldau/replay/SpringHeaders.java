@@ -3,6 +3,7 @@ package moldau.replay;
 import java.util.HashMap;
 import java.util.List;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 import moldau.wire.batch.Header;
 
 /// Reads the dead letters of Spring Kafka, of its retry topics, and of Spring Cloud Stream. All three have the same
@@ -12,6 +13,7 @@ final class SpringHeaders {
     private static final String OF_RETRY_TOPICS = "kafka_";
     private static final String GROUP = "kafka_dlt-original-consumer-group";
     private static final String PREFIX = "(kafka_dlt-|kafka_|x-)";
+    private static final Pattern DIGITS = Pattern.compile(Digits.LONG);
     private static final Pattern OF_TOPIC = Pattern.compile(PREFIX + TOPIC);
     /// A record that kept the count of its attempts, or its deserializer's exception, would fail again at once.
     private static final Pattern OF_FAILURE = Pattern.compile(PREFIX
@@ -42,7 +44,7 @@ final class SpringHeaders {
     /// Programs that imitate these headers write digits, whose bytes would be too large for any real number.
     private static long number(Header header) {
         if (header == null || header.value() == null) return -1;
-        if (DeadLetter.text(header).matches("\\d{1,18}")) return Long.parseLong(DeadLetter.text(header));
+        if (DIGITS.matcher(DeadLetter.text(header)).matches()) return Long.parseLong(DeadLetter.text(header));
         return switch (header.value().remaining()) {
             case Integer.BYTES -> header.value().duplicate().getInt();
             case Long.BYTES -> header.value().duplicate().getLong();
