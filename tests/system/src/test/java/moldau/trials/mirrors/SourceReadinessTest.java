@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("services")
 class SourceReadinessTest {
     @Test
-    void aTransactionThatHangsIsFoundBeforeTheDowntime(@TempDir Path home) throws Exception {
+    void onlyATransactionThatMayHangFailsADryRun(@TempDir Path home) throws Exception {
         try (var from = new LoneNode(home.resolve("from"), Map.of("transaction.state.log.num.partitions", "1"));
                 var to = new LoneNode(home.resolve("to"), Map.of());
                 var producer = new MirrorSide(from.address()).producer("transactional.id", "stuck")) {
@@ -38,6 +38,13 @@ class SourceReadinessTest {
             producer.abortTransaction();
             MirrorSide.await(() -> "a dry run",
                     () -> target.moldau("mirror", "promote", "old", "--dry-run").exit() == 0);
+
+            // The marker before this transaction shows that it has just begun.
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", 0, yesterdayMs, "key", "value")).get();
+            String young = target.moldau("mirror", "promote", "old", "--dry-run").orFail();
+            assertTrue(young.contains("open at 2, which must end before a promotion"), young);
+            producer.abortTransaction();
         }
     }
 }

@@ -67,11 +67,21 @@ record SourceReadiness(Admin source, PlanFindings found) {
     private void report(TopicPartition partition, long offset) {
         Batch first = new StoredBatches(source, partition, Uuid.ZERO).between(offset, offset + 1).get();
         String text = partition + " has a transaction open at " + offset;
-        if (first != null && first.isTransactional() && source.links().wallMs() - first.maxTimestamp() > HANGING_MS) {
+        long sinceMs = source.links().wallMs() - HANGING_MS;
+        if (first != null && first.isTransactional() && first.maxTimestamp() < sinceMs
+                && !followsWriteSince(partition, offset, sinceMs)) {
             found.notes.problem(text + ", with records of " + Instant.ofEpochMilli(first.maxTimestamp())
                     + ". If it hangs, abort it at the source with kafka-transactions.sh");
         } else {
             found.notes.waiting(text + ", which must end before a promotion");
         }
+    }
+
+    /// Streams and Flink give their records the time of the event, which may be long ago. The markers of their earlier
+    /// transactions have the broker's time, and show that this one is young.
+    private boolean followsWriteSince(TopicPartition partition, long offset, long sinceMs) {
+        Admin.Position recent = source.offsets(Map.of(partition, sinceMs)).get(partition);
+        boolean isOfWrongClock = recent.timestampMs() > source.links().wallMs() + HANGING_MS;
+        return recent.offset() >= 0 && recent.offset() < offset && !isOfWrongClock;
     }
 }
