@@ -31,10 +31,18 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
                 all.stream().map(Groups.Progress::group).filter(each -> !isEmpty(each)).toList());
         return all.stream().map(each -> {
             GroupDescription described = active.get(each.group().groupId());
-            return described != null ? of(each.group(), each.committed(), described)
-                    : new GroupPosition(each.group(), each.committed(), assignedToQueue(admin, each.group()),
+            ListGroupsResponse.Group group = each.group();
+            if (described != null && group.groupState().isEmpty()) group = group.withGroupState(described.state());
+            return described != null ? of(withoutBlanks(group), each.committed(), described)
+                    : new GroupPosition(withoutBlanks(group), each.committed(), assignedToQueue(admin, group),
                             List.of());
         }).toList();
+    }
+
+    /// Apache Kafka lists no state before 2.6. It lists no type before 3.8, where all groups are classic.
+    public static ListGroupsResponse.Group withoutBlanks(ListGroupsResponse.Group group) {
+        return group.withGroupState(group.groupState().isEmpty() ? "Unknown" : group.groupState())
+                .withGroupType(group.groupType().isEmpty() ? "classic" : group.groupType());
     }
 
     private static Set<TopicPartition> assignedToQueue(Admin admin, ListGroupsResponse.Group group) {

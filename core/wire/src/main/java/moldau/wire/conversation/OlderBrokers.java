@@ -44,6 +44,8 @@ final class OlderBrokers {
     private static final byte GROUP = 32;
     /// The special timestamps of ListOffsets, with their first versions. An older broker takes them for times.
     private static final Map<Long, Integer> POSITIONS_SINCE = Map.of(-3L, 7, -4L, 8, -5L, 9, -6L, 11);
+    private static final List<String> CLASSIC_STATES =
+            List.of("PreparingRebalance", "CompletingRebalance", "Stable", "Dead", "Empty");
 
     private OlderBrokers() {}
 
@@ -91,9 +93,7 @@ final class OlderBrokers {
             case OffsetFetchRequest it when version < 8 -> offsets(version < 7 ? it.withRequireStable(false) : it);
             case LeaveGroupRequest it when version < 3 -> leaving(it);
             case DescribeGroupsRequest it when version < 3 -> instead(it.withIncludeAuthorizedOperations(false));
-            // Such a broker has only classic groups.
-            case ListGroupsRequest it when version < 5 && it.typesFilter().stream()
-                    .anyMatch("classic"::equalsIgnoreCase) -> instead(it.withTypesFilter(List.of()));
+            case ListGroupsRequest it when version < 5 -> listing(it);
             default -> null;
         };
     }
@@ -177,6 +177,15 @@ final class OlderBrokers {
         // These brokers keep no deleted topics, so every deletion is a purge.
         return instead(request.withPurge(false).withTopics(List.of())
                 .withTopicNames(request.topics().stream().map(DeleteTopicsRequest.Topic::name).toList()));
+    }
+
+    /// Such a broker has only classic groups, and finds none for a state that is written in another case.
+    private static Fitting listing(ListGroupsRequest request) {
+        boolean wantsClassic = request.typesFilter().stream().anyMatch("classic"::equalsIgnoreCase);
+        List<String> states = request.statesFilter().stream()
+                .map(each -> CLASSIC_STATES.stream().filter(each::equalsIgnoreCase).findFirst().orElse(each)).toList();
+        return instead(request.withStatesFilter(states)
+                .withTypesFilter(wantsClassic ? List.of() : request.typesFilter()));
     }
 
     private static Fitting coordinators(FindCoordinatorRequest request) {

@@ -14,6 +14,7 @@ import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
+import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
@@ -76,5 +77,13 @@ class OlderBrokersTest {
         var found = (DescribeUserScramCredentialsResponse) ask(DescribeUserScramCredentialsRequest.DEFAULT, 0, listed);
 
         assertEquals(List.of("bob@corp", "é", "5%"), found.results().stream().map(it -> it.user()).toList());
+    }
+
+    @Test
+    void statesOfGroupsAreSpelledAsTheBrokerComparesThem() {
+        var request = ListGroupsRequest.DEFAULT.withStatesFilter(List.of("empty", "PREPARINGREBALANCE", "assigning"));
+
+        assertEquals(List.of(request.withStatesFilter(List.of("Empty", "PreparingRebalance", "assigning"))),
+                ((Fitting.Replaced) fit(request.withTypesFilter(List.of("Classic")), 4)).requests());
     }
 }

@@ -54,7 +54,6 @@ final class OldClusterTour {
             topic create by-default
             topic alter tour --retention 1d
             consume tour --share workers -n 1
-            groups --state empty
             txn ls
             quota set client tour --produce 1MB
             quota ls
@@ -96,6 +95,7 @@ final class OldClusterTour {
         }
         ON_EVERY_RELEASE.lines().forEach(each -> run(other, each, false));
         ON_SOME_RELEASES.lines().forEach(each -> run(other, each, true));
+        groups(source.brokers.get(other));
         MirrorSide.Printed login = source.withLogin().moldau("topics");
         judge("a login", login.exit() == 0, login.text());
         console(source.brokers.get(other));
@@ -108,6 +108,21 @@ final class OldClusterTour {
                 + (command.startsWith("kafka-") ? " --bootstrap-server " : " -b ") + source.brokers.get(broker);
         MirrorSide.Printed printed = MirrorSide.run(List.of(line.split(" ")));
         judge(command, printed.exit() == 0 || mayNeedMore && printed.text().contains(NEEDS), printed.text());
+    }
+
+    /// Older brokers list less about a group, which must neither hide it from a filter nor leave a blank.
+    private void groups(String address) {
+        boolean hasStates = source.isAtLeast("2.6");
+        String stable = hasStates ? "billing" : NEEDS;
+        Map.of("groups -b", "billing classic " + (hasStates ? "Stable" : "Unknown"),
+                "groups --state stable -b", stable,
+                "kafka-consumer-groups --list --state stable --bootstrap-server", stable,
+                "kafka-consumer-groups --list --type classic --bootstrap-server", "billing Classic",
+                "kafka-groups --list --group-type classic --bootstrap-server", "billing Classic")
+                .forEach((command, expected) -> {
+                    String printed = MirrorSide.run(List.of((command + ' ' + address).split(" "))).text();
+                    judge(command, printed.replaceAll(" +", " ").contains(expected), printed);
+                });
     }
 
     private void console(String address) throws Exception {

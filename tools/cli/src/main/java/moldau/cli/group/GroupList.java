@@ -8,6 +8,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.status.GroupPosition;
 import moldau.wire.message.ListGroupsResponse;
 
 /// `moldau groups`: all groups and what they are doing.
@@ -26,7 +27,8 @@ public final class GroupList {
         if (given == null) return Exit.OK;
         return Session.run(terminal, given, null, cluster -> {
             List<ListGroupsResponse.Group> groups = cluster.admin().groups()
-                    .list(given.all("--state"), given.all("--type"));
+                    .list(given.all("--state"), given.all("--type")).stream()
+                    .map(GroupPosition::withoutBlanks).toList();
             String output = given.get("-o", "");
             var table = new Table("GROUP", "TYPE", "STATE", "PROTOCOL");
             for (ListGroupsResponse.Group each : groups) {

@@ -19,6 +19,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.state.group.consumer.TopicPatterns;
+import moldau.status.GroupPosition;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -167,8 +168,10 @@ public final class KafkaConsumerGroups {
         List<String> types = filter(given, "--type", TYPES, "types");
         List<ListGroupsResponse.Group> found = new ArrayList<>();
         int width = 15;
-        for (ListGroupsResponse.Group each : all(groups)) {
-            boolean isWanted = (states.isEmpty() || states.contains(each.groupState().toLowerCase(Locale.ROOT)))
+        // The brokers filter by state, so that one that lists no states is not taken to have no such groups.
+        for (ListGroupsResponse.Group listed : groups.list(states, List.of())) {
+            ListGroupsResponse.Group each = GroupPosition.withoutBlanks(listed);
+            boolean isWanted = KafkaGroups.isOfConsumers(each)
                     && (types.isEmpty() || types.contains(each.groupType().toLowerCase(Locale.ROOT)));
             if (!isWanted) continue;
             found.add(each);

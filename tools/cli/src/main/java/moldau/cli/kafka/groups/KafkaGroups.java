@@ -12,6 +12,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.status.GroupPosition;
 import moldau.wire.message.ListGroupsResponse.Group;
 
 /// `kafka-groups.sh`: groups of every type (KIP-1043).
@@ -45,6 +46,7 @@ public final class KafkaGroups {
         Tool.conflicts(given, "--streams", "--consumer", "--group-type", "--protocol", "--share");
         try (ClusterClients cluster = Tool.open(terminal, given)) {
             print(terminal.out(), cluster.admin().groups().list(List.of(), List.of()).stream()
+                    .map(GroupPosition::withoutBlanks)
                     .filter(each -> isWanted(given, type, each)).toList());
             return Exit.OK;
         } catch (Refused | Unreachable | IllegalArgumentException e) {
