@@ -125,16 +125,21 @@ class ReturningBrokerTest {
     void neitherDoesTheCopyOfAnUnfinishedMoveFromItsLostDisk() {
         var left = new SimDisk(DATA);
         loseDiskOfLastLeader(left, () -> {
-            var name = new TopicPartition("two", 0);
             left.createDirectory(Path.ROOT);
-            Log copy = Log.create(left, name, nodes.get(2).image().topic("two").id(), LogSettings.DEFAULT, 0);
-            copy.use(new Workbench(left, 16));
-            var builder = new BatchBuilder();
-            builder.append(1_000, null, new byte[10]);
-            copy.appendAsLeader(builder.build(Head.DEFAULT), 0, Origin.CLIENT, 1_000);
-            copy.write();
-            copy.rename(LogName.future(name, new Uuid(9, 9)));
+            Log copy = writeRecord(left);
+            copy.rename(LogName.future(copy.partition(), new Uuid(9, 9)));
         });
+    }
+
+    private Log writeRecord(SimDisk disk) {
+        Uuid topic = nodes.get(2).image().topic("two").id();
+        Log log = Log.create(disk, new TopicPartition("two", 0), topic, LogSettings.DEFAULT, 0);
+        log.use(new Workbench(disk, 16));
+        var builder = new BatchBuilder();
+        builder.append(1_000, null, new byte[10]);
+        log.appendAsLeader(builder.build(Head.DEFAULT), 0, Origin.CLIENT, 1_000);
+        log.write();
+        return log;
     }
 
     private void loseDiskOfLastLeader(SimDisk next, Runnable fill) {
@@ -145,6 +150,8 @@ class ReturningBrokerTest {
         host(BROKER).kill();
         await(() -> isFenced(BROKER));
 
+        // Among replicas that are all empty, the controller would elect without an operator.
+        writeRecord(host(3).disk(DATA)).abandon();
         fill.run();
         host(BROKER).replace(next);
         boot(BROKER);
