@@ -28,7 +28,7 @@ record AssignmentCauses(Inquest it) {
 
     /// Reports the clients that try in vain to get into the group.
     void refusedJoins() {
-        for (Client client : it.now.refused().stream().filter(each -> !each.uses().isEmpty())
+        for (Client client : it.now.refused().stream().filter(each -> !each.uses().isEmpty() && !isTool(each))
                 .filter(each -> each.uses().getFirst().errorAgeMs() < RECENT_MS).limit(1).toList()) {
             Use use = client.uses().getFirst();
             it.found(LagCause.REFUSED, null, List.of(), name(client.clientId(), client.host()) + ", as "
@@ -46,6 +46,12 @@ record AssignmentCauses(Inquest it) {
                 span(each.ageMs()) + " ago, " + EventText.of(each) + ".",
                 "Compare that consumer's group.protocol, assignors, session.timeout.ms and group.instance.id with the"
                         + " other members' and with the brokers' limits. Its log has the error."));
+    }
+
+    /// Whoever only wants to look at a group is refused at the same request as a consumer. That is likely just before
+    /// somebody with more rights looks.
+    private static boolean isTool(Client client) {
+        return client.isNode() || client.clientId().matches("moldau|console|adminclient-\\d+");
     }
 
     void noMembers() {

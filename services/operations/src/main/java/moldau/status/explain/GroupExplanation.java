@@ -44,12 +44,13 @@ public record GroupExplanation(String group, Verdict verdict, String summary, Li
     public static GroupExplanation of(GroupSample before, GroupSample now) {
         var it = new Inquest(before, now);
         examine(it);
+        new RebalanceCauses(it).repeated();
         List<TopicPartition> unknown = it.open(at -> it.is(at).lag().records() < 0);
         List<TopicPartition> stalled = it.open(at -> it.isStalled(at) && it.is(at).lag().records() > 0);
         if (!unknown.isEmpty()) it.facts.add("The lag in " + names(unknown) + " is unknown.");
         if (!stalled.isEmpty()) it.facts.add("The offsets in " + names(stalled) + " stood still. " + it.lag(stalled));
         if (now.partitions().isEmpty()) it.facts.add("The group reads no partition that you may see.");
-        boolean isWell = unknown.isEmpty() && stalled.isEmpty() && !now.partitions().isEmpty()
+        boolean isWell = unknown.isEmpty() && stalled.isEmpty() && !now.partitions().isEmpty() && now.isWhole()
                 && before.partitions().keySet().containsAll(now.partitions().keySet());
         Verdict verdict = !it.findings.isEmpty() ? Verdict.CAUSE_FOUND
                 : isWell ? Verdict.NOT_STUCK : Verdict.CAUSE_NOT_VISIBLE;
@@ -65,7 +66,7 @@ public record GroupExplanation(String group, Verdict verdict, String summary, Li
         new PartitionCauses(it).onlyMarkers();
         new QueueCauses(it).notDue();
         assignments.refusedJoins();
-        if (rebalances.repeated()) return;
+        if (rebalances.areRapid()) return;
         if (it.now.members().isEmpty()) {
             assignments.noMembers();
         } else if (Stream.of(it.before, it.now).allMatch(each -> each.group().state().equals("NotReady"))) {
@@ -103,8 +104,9 @@ public record GroupExplanation(String group, Verdict verdict, String summary, Li
 
     private static String lag(GroupSample sample) {
         LagTotal total = sample.total();
-        if (sample.partitions().isEmpty() || total.hasUnknownLag() && total.knownRecords() == 0) return "unknown";
-        return (total.hasUnknownLag() ? "at least " : "") + many(total.knownRecords(), "record");
+        boolean mayBeMore = total.hasUnknownLag() || !sample.isWhole();
+        if (sample.partitions().isEmpty() || mayBeMore && total.knownRecords() == 0) return "unknown";
+        return (mayBeMore ? "at least " : "") + many(total.knownRecords(), "record");
     }
 
     /// As the command and the console give it.

@@ -43,6 +43,11 @@ public record GroupSample(long atMs, GroupDescription group, SortedMap<TopicPart
         return group.members();
     }
 
+    /// Whether it has all partitions that the members read. The caller may lack the right to describe some.
+    boolean isWhole() {
+        return members().stream().allMatch(each -> partitions.keySet().containsAll(each.assigned()));
+    }
+
     LagTotal total() {
         return LagTotal.of(partitions.values().stream().map(Partition::lag).toList());
     }

@@ -88,6 +88,11 @@ final class Inquest {
                 && Math.max(lag.next(), is(at).start()) < was(at).lag().end();
     }
 
+    /// Returns the partitions that have a backlog, whether explained or not.
+    List<TopicPartition> behind() {
+        return now.partitions().keySet().stream().filter(at -> was(at) != null && hasBacklog(at)).toList();
+    }
+
     boolean hasMoved(TopicPartition at) {
         if (was(at).lag().offset() != is(at).lag().offset()) return true;
         return now.isQueue() && consumed(at) > 0;
@@ -140,6 +145,13 @@ final class Inquest {
     void found(LagFinding finding) {
         findings.add(finding);
         explained.addAll(finding.partitions());
+    }
+
+    /// Reports a cause that needs no remedy. It is only a fact if records may wait in other partitions, because it
+    /// would pass for the cause of those.
+    void foundHarmless(LagCause cause, List<TopicPartition> partitions, String evidence, String nextStep) {
+        if (behind().isEmpty() && now.isWhole()) found(cause, null, partitions, evidence, nextStep);
+        else excuse(partitions, evidence);
     }
 
     /// These partitions wait for a reason that is no fault.

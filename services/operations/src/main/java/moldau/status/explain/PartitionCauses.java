@@ -25,7 +25,7 @@ record PartitionCauses(Inquest it) {
         List<TopicPartition> done = it.open(at -> it.is(at).hasOnlyMarkers() && it.was(at).lag().records() > 0
                 && !it.hasMoved(at));
         if (done.isEmpty()) return;
-        it.found(LagCause.ONLY_MARKERS, null, done,
+        it.foundHarmless(LagCause.ONLY_MARKERS, done,
                 "No committed record follows the group's offset in " + names(done) + ". " + it.lag(done),
                 "Nothing needs to be done. Markers take up offsets, and many clients commit only behind a record.");
     }

@@ -21,7 +21,7 @@ record QueueCauses(Inquest it) {
     void notDue() {
         List<TopicPartition> waiting = it.open(at -> it.is(at).lag().records() == 0 && it.is(at).lag().notDue() > 0);
         if (waiting.isEmpty() || !it.open(it::hasMoved).isEmpty()) return;
-        it.found(LagCause.QUEUE_NOT_DUE, null, waiting, "No record is due in " + names(waiting) + ", which has "
+        it.foundHarmless(LagCause.QUEUE_NOT_DUE, waiting, "No record is due in " + names(waiting) + ", which has "
                 + many(waiting.stream().mapToLong(at -> it.is(at).lag().notDue()).sum(), "record") + " waiting.",
                 "Nothing needs to be done. They wait for their time, for a retry's backoff, or behind such a record"
                         + " with the same key.");

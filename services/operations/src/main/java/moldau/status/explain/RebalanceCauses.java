@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import moldau.client.GroupDescription.Member;
 import moldau.wire.message.DescribeClusterResponse.Event;
 import moldau.wire.observer.EventText;
@@ -21,22 +22,51 @@ record RebalanceCauses(Inquest it) {
     private static final long RECENT_MS = 20_000;
     private static final int LIVES_MIN = 3;
     private static final int REJOINS_MIN = 5;
+    /// Events that are further apart leave time to judge the members. They may also be deployments, runs of a job, or
+    /// attempts to cure another fault.
+    private static final long RAPID_MS = 60_000;
+    private static final Set<LagCause> NOT_FROM_REBALANCES = Set.of(LagCause.NO_LEADER, LagCause.REFUSED,
+            LagCause.UNASSIGNED, LagCause.OPEN_TRANSACTION, LagCause.THROTTLED, LagCause.REREADS, LagCause.QUEUE_LIMIT);
 
-    /// Returns whether it has found them.
-    boolean repeated() {
+    /// Whether rebalances follow each other so fast that nothing else can be said about the members.
+    boolean areRapid() {
+        List<Event> series = series();
+        return !series.isEmpty() && periodMs(series) < RAPID_MS;
+    }
+
+    /// Call it after all other rules, because orderly restarts are a cause only of a backlog that has no better one.
+    void repeated() {
+        List<Event> series = series();
+        if (series.isEmpty()) return;
+        boolean areLives = MembershipChange.of(series.getLast().change()).isDeparture();
+        String evidence = evidence(series, areLives ? "joined and went" : "began a rebalance");
+        boolean areOrderly = !areLives
+                || series.stream().allMatch(each -> MembershipChange.of(each.change()) == MembershipChange.LEFT);
+        if (areOrderly && !areRapid() && !mayCauseBacklog()) {
+            it.facts.add(evidence);
+            return;
+        }
+        it.found(new LagFinding(LagCause.REPEATED_REBALANCES, series.getLast().memberId(), List.of(), -1, evidence,
+                areLives ? "Read that consumer's log for crashes and restarts. If it needs longer than"
+                        + " max.poll.interval.ms between polls, raise that or lower max.poll.records."
+                        : "Find out why that consumer subscribes again, or why the topics that match its subscription"
+                                + " keep changing."));
+    }
+
+    private boolean mayCauseBacklog() {
+        var behind = new HashSet<>(it.behind());
+        it.findings.stream().filter(each -> NOT_FROM_REBALANCES.contains(each.cause()))
+                .forEach(each -> each.partitions().forEach(behind::remove));
+        return !behind.isEmpty();
+    }
+
+    /// Returns the events that keep repeating; empty if none do.
+    private List<Event> series() {
         List<Event> events = it.now.activity().events().stream().filter(each -> each.ageMs() < HISTORY_MS).toList();
         List<Event> lives = shortLives(events);
+        if (lives.size() >= LIVES_MIN && goesOn(lives)) return lives;
         List<Event> rejoins = rejoins(events);
-        if (lives.size() >= LIVES_MIN && goesOn(lives)) {
-            report(lives, "joined and went", "Read that consumer's log for crashes and restarts. If it needs longer"
-                    + " than max.poll.interval.ms between polls, raise that or lower max.poll.records.");
-        } else if (rejoins.size() >= REJOINS_MIN && goesOn(rejoins)) {
-            report(rejoins, "began a rebalance", "Find out why that consumer subscribes again, or why the topics that"
-                    + " match its subscription keep changing.");
-        } else {
-            return false;
-        }
-        return true;
+        return rejoins.size() >= REJOINS_MIN && goesOn(rejoins) ? rejoins : List.of();
     }
 
     /// Returns the departures of members that joined after the previous such departure. In a rolling restart, all that
@@ -71,18 +101,20 @@ record RebalanceCauses(Inquest it) {
 
     /// Whether the next of the series is not overdue yet.
     private static boolean goesOn(List<Event> series) {
-        long periodMs = (series.getFirst().ageMs() - series.getLast().ageMs()) / (series.size() - 1);
-        return series.getLast().ageMs() <= Math.max(RECENT_MS, periodMs * 3 / 2);
+        return series.getLast().ageMs() <= Math.max(RECENT_MS, periodMs(series) * 3 / 2);
     }
 
-    private void report(List<Event> series, String deed, String nextStep) {
+    private static long periodMs(List<Event> series) {
+        return (series.getFirst().ageMs() - series.getLast().ageMs()) / (series.size() - 1);
+    }
+
+    private static String evidence(List<Event> series, String deed) {
         Event last = series.getLast();
         boolean isOne = series.stream()
                 .allMatch(each -> each.clientId().equals(last.clientId()) && each.host().equals(last.host()));
-        it.found(new LagFinding(LagCause.REPEATED_REBALANCES, last.memberId(), List.of(), -1,
-                (isOne ? name(last.clientId(), last.host()) : "Members") + " " + deed + " " + series.size()
-                        + " times in the last " + span(series.getFirst().ageMs() + 999) + ". The latest, "
-                        + span(last.ageMs()) + " ago: " + EventText.of(last) + ".", nextStep));
+        return (isOne ? name(last.clientId(), last.host()) : "Members") + " " + deed + " " + series.size()
+                + " times in the last " + span(series.getFirst().ageMs() + 999) + ". The latest, "
+                + span(last.ageMs()) + " ago: " + EventText.of(last) + ".";
     }
 
     /// Whether the assignment has stayed in force between the samples. A member that has just got its partitions, or

@@ -12,6 +12,7 @@ import moldau.client.TopicPartition;
 import moldau.status.MemberFetches;
 import moldau.status.ObservedClients;
 import moldau.status.PartitionLag;
+import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeClusterResponse.Client;
 import moldau.wire.message.DescribeClusterResponse.ClientPage;
@@ -38,6 +39,11 @@ class GroupExplanationTest {
     private String host = "h";
     private String lookalike;
     private long stable = 100;
+    private long committed = 40;
+    private long stepMs = 1_000;
+    private List<GroupDescription.Member> members = List.of(MEMBER);
+    private List<Client> refused = List.of();
+    private final Map<TopicPartition, GroupSample.Partition> others = new TreeMap<>();
 
     private static Reader reader(int id, long offset, long idleMs) {
         return Reader.DEFAULT.withId(id).withPositions(List.of(Position.DEFAULT.withTopic("orders")
@@ -50,11 +56,11 @@ class GroupExplanationTest {
             observed.byBroker().put(1, ClientPage.DEFAULT.withClients(
                     List.of(Client.DEFAULT.withClientId("rdkafka").withHost(host).withReaders(List.of(readers)))));
         }
-        var group =
-                new GroupDescription("g", GroupDescription.Type.CLASSIC, protocol, state, "", 0, 0, List.of(MEMBER));
-        var at = new GroupSample.Partition(PartitionLag.of(AT, 40, -1, 0, 100), 1, 0, stable, false, null, lookalike);
-        return new GroupSample(atMs, group, new TreeMap<>(Map.of(AT, at)), new MemberFetches(observed), activity,
-                List.of(), List.of());
+        var group = new GroupDescription("g", GroupDescription.Type.CLASSIC, protocol, state, "", 0, 0, members);
+        var partitions = new TreeMap<>(others);
+        partitions.put(AT, new GroupSample.Partition(
+                PartitionLag.of(AT, committed, -1, 0, 100), 1, 0, stable, false, null, lookalike));
+        return new GroupSample(atMs, group, partitions, new MemberFetches(observed), activity, refused, List.of());
     }
 
     private String causes(Reader... readers) {
@@ -63,12 +69,12 @@ class GroupExplanationTest {
                 : found.findings().stream().map(each -> each.cause().word()).collect(Collectors.joining(" "));
     }
 
-    /// @param story such as `joined:a left:a`, one second apart and up to now
+    /// @param story such as `joined:a left:a`, `stepMs` apart and up to now
     private void happened(String story) {
         List<String> steps = List.of(story.split(" "));
         activity = activity.withEvents(IntStream.range(0, steps.size()).mapToObj(i -> Event.DEFAULT.withHost("h")
                 .withChange(steps.get(i).split(":")[0]).withMemberId(steps.get(i).split(":")[1])
-                .withAgeMs(1_000L * (steps.size() - i))).toList());
+                .withAgeMs(stepMs * (steps.size() - i))).toList());
     }
 
     @Test
@@ -107,6 +113,49 @@ class GroupExplanationTest {
         assertEquals("repeated-rebalances", causes());
         happened("joined:a" + " rejoined:a".repeat(5));
         assertEquals("repeated-rebalances", causes());
+    }
+
+    @Test
+    void restartsByHandHideNoCauseAndAreNoneThemselves() {
+        stepMs = 120_000;
+        happened("joined:a left:a joined:b left:b joined:c left:c joined:m");
+        assertEquals("repeated-rebalances not-fetching", causes(IDLE));
+        stable = 40;
+        assertEquals("open-transaction", causes(reader(1, 40, 0).withReadsCommitted(true)));
+        stable = 100;
+        committed = 100;
+        assertEquals("NOT_STUCK", causes(AHEAD));
+        happened("joined:a expired:a joined:b expired:b joined:c expired:c joined:m");
+        assertEquals("repeated-rebalances", causes(AHEAD));
+    }
+
+    @Test
+    void aMarkerInOnePartitionDoesNotExplainAnother() {
+        var quiet = new TopicPartition("orders", 1);
+        others.put(quiet, new GroupSample.Partition(PartitionLag.of(quiet, 9, -1, 0, 10), 1, 0, 10, true, null, null));
+        assertEquals(List.of("CAUSE_NOT_VISIBLE", "not-fetching"), List.of(causes(IDLE, AHEAD), causes(IDLE)));
+        committed = 100;
+        assertEquals("only-markers", causes(AHEAD));
+    }
+
+    @Test
+    void aGroupMayBeStuckInATopicThatTheCallerCannotSee() {
+        committed = 100;
+        members = List.of(new GroupDescription.Member("m", "", "", "rdkafka", "/h", GroupDescription.Speaks.CLASSIC, 0,
+                List.of(), "", List.of(AT, new TopicPartition("secret", 0)), List.of()));
+        assertEquals("Cause not visible. The group is Stable with 1 member. Its lag is unknown, and 10 s earlier it"
+                + " was unknown.", GroupExplanation.of(sample(0, AHEAD), sample(10_000, AHEAD)).summary());
+    }
+
+    @Test
+    void aToolThatWasDeniedTheGroupIsNotItsConsumer() {
+        members = List.of();
+        Client denied = Client.DEFAULT.withUses(List.of(DescribeClusterResponse.Use.DEFAULT
+                .withLastError(Errors.GROUP_AUTHORIZATION_FAILED).withErrorAgeMs(9)));
+        refused = List.of(denied.withClientId("moldau"), denied.withClientId("adminclient-1"));
+        assertEquals("no-members", causes());
+        refused = List.of(denied.withClientId("moldau"), denied.withClientId("rdkafka"));
+        assertEquals("refused", causes());
     }
 
     @Test
