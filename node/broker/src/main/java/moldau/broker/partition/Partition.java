@@ -416,6 +416,7 @@ public final class Partition implements LedPartition {
             watchers.news();
         }
         if (isReadyToJoin(replica.id())) shard.joins().ready(this, replica.id());
+        else if (leading.isOneFetchBehind(replica.id())) shard.joins().nearlyReady(this, replica.id());
         answerStartWaiters();
     }
 

@@ -78,6 +78,9 @@ public final class Shard {
     /// Hears of followers that have all that is committed and are not counted as in sync.
     public interface Joins {
         void ready(Partition partition, int follower);
+
+        /// The follower would be ready with its next fetch, if nothing more were committed until then.
+        default void nearlyReady(Partition partition, int follower) {}
     }
 
     /// Hears of what readers stumble on, and looks whether the log has rotted there.

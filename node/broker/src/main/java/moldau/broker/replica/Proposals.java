@@ -98,10 +98,23 @@ public final class Proposals implements Shard.Joins, Component {
     @Override
     public void ready(Partition partition, int follower) {
         Leading leading = partition.leading();
-        if (!stopped && isEligible(follower, leading.brokerEpochOf(follower))
-                && leading.mayJoin(follower, slow, shard.clock().nowMs())) {
-            add(partition, leading, leading.join(follower));
-        }
+        if (isWanted(leading, follower)) add(partition, leading, leading.join(follower));
+    }
+
+    @Override
+    public void nearlyReady(Partition partition, int follower) {
+        Leading leading = partition.leading();
+        if (!isWanted(leading, follower)) return;
+        shard.loop().at(shard.clock().nanosIn(Leading.JOIN_WAIT_MS_MAX), shard.guard(partition).task(() -> {
+            boolean stillLeads = !stopped && partition.isLeader() && partition.leading() == leading;
+            if (stillLeads && leading.stopAwaiting(follower)) partition.inSyncChanged();
+        }));
+        leading.await(follower);
+    }
+
+    private boolean isWanted(Leading leading, int follower) {
+        return !stopped && isEligible(follower, leading.brokerEpochOf(follower))
+                && leading.mayJoin(follower, slow, shard.clock().nowMs());
     }
 
     /// Proposes the in-sync replicas without a suspect, wherever enough others are left.

@@ -21,6 +21,8 @@ import java.util.function.IntPredicate;
 public final class Leading {
     /// A follower that has not fetched in this epoch.
     public static final long UNKNOWN = -1;
+    /// How long the high watermark waits for a follower that [#isOneFetchBehind].
+    public static final long JOIN_WAIT_MS_MAX = 1_000;
 
     private final int epoch;
     private final long startOffset;
@@ -196,6 +198,28 @@ public final class Leading {
         return of == null ? -1 : of.brokerEpoch;
     }
 
+    /// Whether a follower outside the ISR keeps pace, but finds at each fetch that the high watermark has moved on.
+    /// While writes never pause, it can join only if the high watermark waits for it.
+    public boolean isOneFetchBehind(int id) {
+        return progressOf(id) instanceof Progress it && !it.counts && !it.isAwaited && proposal == null
+                && it.keepsPace() && it.endOffset < highWatermark;
+    }
+
+    /// Has the high watermark wait for a follower that [#isOneFetchBehind], until [#join] or [#stopAwaiting].
+    public void await(int id) {
+        assert isOneFetchBehind(id) : id;
+        progressOf(id).isAwaited = true;
+    }
+
+    /// Ends [#await]. The follower has to show anew that it keeps pace.
+    ///
+    /// @return whether the high watermark moved
+    public boolean stopAwaiting(int id) {
+        if (!(progressOf(id) instanceof Progress it) || !it.isAwaited) return false;
+        it.stopAwaiting();
+        return advance();
+    }
+
     /// Whether a follower that [#isReadyToJoin] is wanted: it is not suspected, and was not refused a moment ago.
     public boolean mayJoin(int id, SlowBrokers slow, long nowMs) {
         return !times.keepsOut(id, slow, nowMs) && nowMs >= progressOf(id).joinsFromMs;
@@ -212,6 +236,7 @@ public final class Leading {
     /// Proposes a follower that [#isReadyToJoin] for the in-sync replicas; from now on it counts.
     public Proposal join(int id) {
         assert isReadyToJoin(id) : id;
+        progressOf(id).stopAwaiting();
         int[] isr = Arrays.copyOf(replicas.isr(), replicas.isr().length + 1);
         isr[isr.length - 1] = id;
         return propose(isr);
@@ -413,7 +438,7 @@ public final class Leading {
         if (!hasEnoughInSync()) return false;
         long least = durability == Durability.FSYNC ? syncedEnd : endOffset;
         for (Progress each : progress) {
-            if (each.counts && each.id != replicas.self()) least = Math.min(least, each.endOffset);
+            if (each.isAwaited || each.counts && each.id != replicas.self()) least = Math.min(least, each.endOffset);
         }
         if (least <= highWatermark) return false;
         highWatermark = least;

@@ -6,11 +6,16 @@ final class Progress {
     private static final int REPEATS = 4;
     private static final int REPEATS_MANY = 64;
     private static final long JOIN_PAUSE_MS_MAX = 1_000;
+    private static final int ROUNDS_IN_PACE = 3;
 
     final int id;
     final CopyTime time = new CopyTime();
     /// Whether it holds back the high watermark: in sync, or proposed to be (maximal ISR, KIP-497).
     boolean counts;
+    /// Whether it holds back the high watermark for a moment, so that it can reach it and be proposed.
+    boolean isAwaited;
+    /// How many responses in a row have soon brought it all that the leader had, while it did not count.
+    private int roundsInPace;
     /// All before is in its log; [Leading#UNKNOWN] before its first fetch.
     long endOffset = Leading.UNKNOWN;
     long startOffset = Leading.UNKNOWN;
@@ -109,10 +114,24 @@ final class Progress {
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
             hasCaughtUp = true;
         }
+        if (offset != endOffset) {
+            boolean isInPace = !counts && fetchedEnd != Leading.UNKNOWN && offset >= fetchedEnd
+                    && nowMs - fetchedMs < Leading.JOIN_WAIT_MS_MAX;
+            roundsInPace = isInPace ? Math.min(ROUNDS_IN_PACE, roundsInPace + 1) : 0;
+        }
         repeats = offset == endOffset && offset < fetchedEnd ? repeats + 1 : 0;
         endOffset = offset;
         fetchedEnd = leaderEnd;
         fetchedMs = nowMs;
+    }
+
+    boolean keepsPace() {
+        return roundsInPace == ROUNDS_IN_PACE;
+    }
+
+    void stopAwaiting() {
+        isAwaited = false;
+        roundsInPace = 0;
     }
 
     /// The controller has not let it join the ISR.

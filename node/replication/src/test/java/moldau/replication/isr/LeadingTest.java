@@ -288,6 +288,49 @@ class LeadingTest {
         assertEquals(Leading.UNKNOWN, leading.lowWatermark(4, _ -> true));
     }
 
+    @Test
+    void aFollowerThatKeepsPaceWithALoneLeaderIsAwaitedAndJoins() {
+        Leading leading = chased(10, 5);
+        assertFalse(leading.isReadyToJoin(2));
+        assertTrue(leading.isOneFetchBehind(2));
+
+        leading.await(2);
+        assertFalse(leading.appended(70));
+        leading.fetched(follower(2), 60, 30);
+
+        assertTrue(leading.isReadyToJoin(2));
+        assertTrue(leading.refused(leading.join(2)));
+        assertEquals(70, leading.highWatermark());
+    }
+
+    @Test
+    void anAwaitedFollowerThatStaysAwayIsNotAwaitedAgain() {
+        Leading leading = chased(10, 5);
+        leading.await(2);
+        leading.appended(70);
+
+        assertTrue(leading.stopAwaiting(2));
+
+        assertEquals(70, leading.highWatermark());
+        assertFalse(leading.isOneFetchBehind(2));
+    }
+
+    @Test
+    void aFollowerWithABacklogOrWithSlowFetchesIsNotAwaited() {
+        assertFalse(chased(11, 5).isOneFetchBehind(2));
+        assertFalse(chased(10, Leading.JOIN_WAIT_MS_MAX).isOneFetchBehind(2));
+    }
+
+    /// A leader that is alone in the ISR appends ten records between the fetches of broker 2, up to offset 60.
+    private static Leading chased(int recordsBehind, long roundMs) {
+        Leading leading = three(new Replicas(1, new int[] {1, 2, 3}, new int[] {1}, 1, 7));
+        for (int round = 1; round <= 5; round++) {
+            leading.appended(10 + 10 * round);
+            leading.fetched(follower(2), leading.endOffset() - recordsBehind, round * roundMs);
+        }
+        return leading;
+    }
+
     private static Leading.Follower follower(int id) {
         return new Leading.Follower(id, -1, 0);
     }

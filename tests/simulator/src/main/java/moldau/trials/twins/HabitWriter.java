@@ -14,7 +14,6 @@ import moldau.trials.twins.TwinStory.Habit;
 /// A producer that writes numbered records to every partition of its topic, and remembers what it was told.
 final class HabitWriter {
     private static final long TURN_MS = 250;
-    private static final long BURST_MS = 1_000;
 
     final Habit habit;
     private final int partitions;
@@ -23,7 +22,6 @@ final class HabitWriter {
     /// With `acks=0`, these are the records that have left the producer.
     private final BitSet acknowledged = new BitSet();
     private long turnMs = TURN_MS;
-    private int turns;
     private int sent;
     private int failed;
     private boolean isQuiet;
@@ -52,9 +50,7 @@ final class HabitWriter {
     private void turn() {
         if (isQuiet) return;
         for (int i = 0; i < partitions && producer.knows(topic(habit)); i++) send(i, Integer.BYTES);
-        // As in Apache Kafka, a follower can join a leader that is alone in the ISR only when it has the whole log.
-        boolean pauses = ++turns % (BURST_MS / turnMs) == 0;
-        world.loops().data(0).at(world.clock().nanosIn(pauses ? TURN_MS : turnMs), this::turn);
+        world.loops().data(0).at(world.clock().nanosIn(turnMs), this::turn);
     }
 
     void burst(int partition, int records, int recordBytes) {

@@ -21,6 +21,7 @@ class PlannedTrialTest {
     private final Universe universe = new Universe(1, Weather.CALM);
     private TwinCluster cluster;
     private TwinAdmin admin;
+    private HabitWriter writer;
 
     @Test
     void plannedChangesLoseNoAcknowledgedRecord() {
@@ -68,6 +69,18 @@ class PlannedTrialTest {
         assertTakes(LeaderTimes.SHUTDOWN_DRAIN_MS_MAX, () -> cluster.stop(2));
     }
 
+    @Test
+    void aDistantFollowerRejoinsWhileWritesNeverPause() {
+        start();
+        admin.await("node 3 has stopped", cluster.stop(3)::isDone);
+        universe.fabric().lag(cluster.host(1), cluster.host(3), 50 * TwinAdmin.MILLISECOND);
+        writer.writeEvery(10);
+        universe.run(TwinAdmin.SECOND);
+        cluster.start(3);
+
+        admin.await("node 3 is in sync", () -> cluster.isReady() && cluster.replicasOutOfSync() == 0);
+    }
+
     /// Broker 2 leads partition 1, whose preferred leader is broker 1. There is no fast failover.
     private void start() {
         cluster = new TwinCluster(universe, STORY, false);
@@ -75,7 +88,8 @@ class PlannedTrialTest {
         admin.await("all nodes are ready", cluster::isReady);
         admin.create(TOPIC, 3);
         admin.reassign(1, TOPIC, each -> each.leader() == 2 ? List.of(1, 2, 3) : each.replicas().toList());
-        new HabitWriter(universe, cluster, Habit.ACKS_1, STORY.brokers()).start();
+        writer = new HabitWriter(universe, cluster, Habit.ACKS_1, STORY.brokers());
+        writer.start();
         universe.run(TwinAdmin.SECOND);
     }
 
