@@ -77,7 +77,8 @@ final class Producer {
     /// The batches before the last one that a client could send again, the oldest first.
     @Replayed
     List<Kept> earlierBatches() {
-        var earlier = new ArrayList<Kept>();
+        if (count <= 1) return List.of();
+        var earlier = new ArrayList<Kept>(count - 1);
         for (int i = 0; i < count - 1; i++) {
             int slot = slot(i);
             if (lastSequences[slot] == NONE) continue;

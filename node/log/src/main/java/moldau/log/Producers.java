@@ -381,8 +381,12 @@ public final class Producers {
 
     @Replayed
     Producer[] sorted() {
+        // A roll waits for this. Sorting the producers themselves would miss the CPU's cache at each comparison.
         Producer[] sorted = all();
-        Arrays.sort(sorted, Comparator.comparingLong(p -> p.id));
+        long[] ids = new long[count];
+        for (int i = 0; i < count; i++) ids[i] = sorted[i].id;
+        Arrays.sort(ids);
+        for (int i = 0; i < count; i++) sorted[i] = find(ids[i]);
         return sorted;
     }
 
