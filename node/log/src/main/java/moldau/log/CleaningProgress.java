@@ -2,6 +2,7 @@ package moldau.log;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Digits;
 
 /// How far an unfinished [Cleaning] has come: below `doneEnd`, no record is left whose key comes again below `upTo`.
 ///
@@ -10,8 +11,9 @@ import java.util.regex.Pattern;
 /// delete the file if it would not keep it up to date.
 record CleaningProgress(long doneEnd, long upTo) {
     private static final String PREFIX = "moldau-compacting-";
+    private static final String OFFSET = "(?!0)(" + Digits.LONG + ")";
     private static final Pattern NAME =
-        Pattern.compile(PREFIX + "([1-9]\\d{0,17})-([1-9]\\d{0,17})" + Pattern.quote(SegmentFiles.DELETED));
+        Pattern.compile(PREFIX + OFFSET + "-" + OFFSET + Pattern.quote(SegmentFiles.DELETED));
 
     /// @return null if `name` is that of another file
     static CleaningProgress parse(String name) {
