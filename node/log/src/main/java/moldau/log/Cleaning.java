@@ -150,6 +150,11 @@ public final class Cleaning {
         return edits == sources.log.compaction.edits();
     }
 
+    /// After a failure: has the log repaired if a segment's file was missing. On the log's loop.
+    public void reportMissing() {
+        sources.reportMissing();
+    }
+
     /// Whether a group waits for [Log#cleaned].
     public boolean hasGroup() {
         return !groups.isEmpty();
@@ -278,7 +283,7 @@ public final class Cleaning {
         try {
             scan.over(bench.reading(view.log), 0, view.size(bench), scan.windowBytesMax());
         } catch (DiskFault fault) {
-            if (fault.kind() != DiskFault.Kind.MISSING || !sources.isRetired(i)) throw fault;
+            sources.ignoreIfRetired(i, fault);
         }
         return sources.isRetired(i) ? null : view;
     }

@@ -15,6 +15,7 @@ public final class ClosedSegment {
 
     private final Log log;
     private final Disk disk;
+    private final LogView view;
     private final Path file;
     private final int revision;
     private final Outline outline;
@@ -35,13 +36,14 @@ public final class ClosedSegment {
         Workbench bench = log.bench();
         this.log = log;
         this.disk = log.durable().lease();
-        this.file = segment.log.path;
+        this.view = new LogView(log);
         this.revision = log.health().revision();
         int index = log.segments.floor(segment.baseOffset);
+        this.file = view.open(index).log.path;
         this.aborted = new AbortsView(log, index, index + 1, 0, Long.MAX_VALUE);
         this.outline = new Outline(segment.baseOffset, end, segment.size(bench), segment.newestMs(bench),
                 log.epochs.byStart().headMap(end, false), segment.txnIndex != null && !segment.txnIndex.isEmpty());
-        this.replay = new ProducerReplay(new LogView(log));
+        this.replay = new ProducerReplay(view);
     }
 
     public Outline outline() {
@@ -70,6 +72,11 @@ public final class ClosedSegment {
     /// Whether `now` is still the log it was taken from, neither cut nor moved since. On the log's loop.
     public boolean isOf(Log now) {
         return now == log && revision == log.health().revision();
+    }
+
+    /// A read has not found a file. Has the log repaired, unless it has removed the file itself. On the log's loop.
+    public void reportMissing() {
+        if (view.isCurrent()) log.losses().missed(outline.start);
     }
 
     /// Tells the log of a corrupt snapshot that [#producers] has met, so that it writes another one before the segment

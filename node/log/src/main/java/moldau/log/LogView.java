@@ -2,6 +2,7 @@ package moldau.log;
 
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.fault.DiskFault;
 
 /// A log's segments as they were at one moment, for a job that reads them off the event loop. Capturing it reads
 /// nothing. The log goes on meanwhile, so what the job finds counts only if the view [#isCurrent] afterwards.
@@ -16,6 +17,8 @@ final class LogView {
     private final int truncations;
     private int firstRead = Integer.MAX_VALUE;
     private int lastRead = -1;
+    /// The segment whose file was not found although the log had not removed it; -1 if there is none.
+    private int missing = -1;
 
     LogView(Log log) {
         this.log = log;
@@ -56,6 +59,19 @@ final class LogView {
     /// Whether the segment has left the log since. On any thread.
     boolean isRetired(int i) {
         return segments[i].isRetired;
+    }
+
+    /// Throws `fault` from a read of segment `i`, unless it only shows that the log has removed the segment since.
+    void ignoreIfRetired(int i, DiskFault fault) {
+        if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+        if (isRetired(i)) return;
+        missing = i;
+        throw fault;
+    }
+
+    /// Has the log repaired if [#ignoreIfRetired] has met a file that somebody else deleted. On the log's loop.
+    void reportMissing() {
+        if (missing >= 0 && !isRetired(missing) && isUnedited()) log.losses().missed(baseOffset(missing));
     }
 
     /// A copy of the segment for the calling thread.

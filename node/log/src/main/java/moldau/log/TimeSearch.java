@@ -47,14 +47,16 @@ public final class TimeSearch {
         return now == log && revision == log.health().revision();
     }
 
-    /// Tells the log the timestamps of the segments that had to be read, for the next search. On the log's loop.
+    /// Tells the log the timestamps of the segments that had to be read, for the next search, and of a file that was
+    /// missing. On the log's loop.
     public void finish() {
         view.shareTimestamps();
+        view.reportMissing();
     }
 
-    /// Blocks. If a segment vanished meanwhile the search goes on as if it held nothing.
+    /// Blocks. If the log has removed a segment meanwhile, the search goes on as if it held nothing.
     ///
-    /// @throws DiskFault if the disk is broken, or of kind ROTTEN if a corrupt batch may hold the record
+    /// @throws DiskFault if the disk is broken, or if a corrupt batch or a missing file may hold the record
     public Found run() {
         Workbench bench = new Workbench(disk, FILES_MAX);
         try (Records records = Records.withinHeap()) {
@@ -72,7 +74,7 @@ public final class TimeSearch {
                 Found found = first(bench, records, view.open(i), targetMs, fromOffset);
                 if (found != null) return found;
             } catch (DiskFault fault) {
-                if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+                view.ignoreIfRetired(i, fault);
             }
         }
         return Found.NONE;
@@ -117,7 +119,7 @@ public final class TimeSearch {
                 Found found = largestOf(bench, records, view.open(i));
                 if (found.offset() >= 0 && found.timestampMs() >= largest.timestampMs()) largest = found;
             } catch (DiskFault fault) {
-                if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+                view.ignoreIfRetired(i, fault);
             }
         }
         return largest;

@@ -5,7 +5,11 @@ import static moldau.log.Written.SMALL;
 import static moldau.log.Written.append;
 import static moldau.log.Written.batchAt;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import moldau.base.fault.DiskFault;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Test;
@@ -13,6 +17,27 @@ import org.junit.jupiter.api.Test;
 /// Searches by time where the largest timestamp of a segment is not that of a record which clients can read.
 final class TimeSearchTest {
     private final Log log = Written.create(Written.disk(), SMALL);
+
+    @Test
+    void aSearchPassesOverASegmentThatRetentionTookButNotOverOneDeletedByHand() {
+        for (int i = 0; i < 3; i++) {
+            append(log, batchAt(NOW + i, Head.DEFAULT, "event"));
+            log.roll(NOW);
+        }
+        log.highWatermark(3);
+        TimeSearch overtaken = log.searchTime(NOW, 3);
+        log.raiseStart(1);
+        log.removeOld(NOW).run();
+        assertEquals(1, overtaken.run().offset());
+        overtaken.finish();
+        assertFalse(log.losses().needsReopening());
+
+        log.bench().disk.delete(log.segments.first().log.path);
+        TimeSearch search = log.searchTime(NOW, 3);
+        assertThrows(DiskFault.class, search::run);
+        search.finish();
+        assertTrue(log.losses().needsReopening());
+    }
 
     @Test
     void aMarkerIsFoundLikeARecord() {

@@ -183,8 +183,12 @@ final class TierLeader {
             next.read(each);
             return beside;
         };
+        Consumer<DiskFault> failed = fault -> {
+            if (fault.kind() == DiskFault.Kind.MISSING) next.reportMissing();
+            else unreadable(fault);
+        };
         write(next.outline(), SegmentNotes.NONE,
-                new TierSteps.Source(content, () -> next.isOf(partition.log()), this::unreadable), tiered.job,
+                new TierSteps.Source(content, () -> next.isOf(partition.log()), failed), tiered.job,
                 isWell -> {
                     if (isWell && !partition.isGone()) all.shard.guard(partition).run(next::uploaded);
                     ended(isWell);

@@ -172,6 +172,8 @@ public final class Compactor {
                 then.run();
                 return;
             }
+            // A log that lacks a file would stay the dirtiest one, and no other would be compacted.
+            if (stands) cleaning.reportMissing();
             boolean isOfDisk = failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.BROKEN;
             if (stands || isOfDisk && !partition.isGone() && partition.log() == log) report(partition, failure);
             abandon(cleaning);

@@ -23,6 +23,7 @@ import moldau.wire.message.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -176,6 +177,22 @@ class DeletedByHandTest extends ReplicasFixture {
         else keepNewest(0, 1);
         assertThrows(AssertionError.class, () -> write("refused", "v"));
         await(() -> partition().leader() != 1);
+        assertAllServe(all);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cleanup.policy,compact", "remote.storage.enable,true"})
+    void aJobThatMissesASegmentHasItFetchedAgain(String key, String value) {
+        enableRemoteStorage();
+        create();
+        List<String> all = write(0, 60);
+        universe.run(SECOND);
+        Path oldest = files(1, ".log").getFirst();
+        disk(1).delete(oldest);
+        var startsJob = new IncrementalAlterConfigsRequest.Config(key, (byte) 0, value);
+        askController(IncrementalAlterConfigsRequest.DEFAULT.withResources(
+                List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.TOPIC, TOPIC, List.of(startsJob)))));
+        await(() -> disk(1).exists(oldest));
         assertAllServe(all);
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import moldau.log.SmallFile;
 import moldau.state.cluster.ConfigResource;
@@ -146,9 +145,7 @@ class FreshCopyTest extends ReplicasFixture {
     }
 
     private void createTiered() {
-        settings.putAll(Map.of("remote.log.storage.system.enable", "true", "rsm.config.storage.s3.region", "nowhere",
-                "rsm.config.storage.s3.bucket.name", "simulated", "remote.log.manager.task.interval.ms", "1000",
-                "rlmm.config.remote.log.metadata.topic.num.partitions", "1"));
+        enableRemoteStorage();
         create("remote.storage.enable=true", "local.retention.ms=30000", "unclean.leader.election.enable=true");
     }
 }

@@ -79,6 +79,12 @@ abstract class ReplicasFixture {
         LogLevels.ofProcess().silence();
     }
 
+    void enableRemoteStorage() {
+        settings.putAll(Map.of("remote.log.storage.system.enable", "true", "rsm.config.storage.s3.region", "nowhere",
+                "rsm.config.storage.s3.bucket.name", "simulated", "remote.log.manager.task.interval.ms", "1000",
+                "rlmm.config.remote.log.metadata.topic.num.partitions", "1"));
+    }
+
     /// Starts the cluster, and creates the topic with small segments. Broker 1 leads it.
     ///
     /// @param configs as `key=value`
