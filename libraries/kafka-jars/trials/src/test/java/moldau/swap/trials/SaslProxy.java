@@ -16,6 +16,7 @@ import moldau.server.Server;
 /// A node behind a proxy on loopback that authenticates clients with a mechanism that no node has.
 final class SaslProxy implements AutoCloseable {
     private static final short HANDSHAKE = 17;
+    private static final short API_VERSIONS = 18;
     private static final short AUTHENTICATE = 36;
     private static final short AUTHENTICATION_FAILED = 58;
 
@@ -74,14 +75,16 @@ final class SaslProxy implements AutoCloseable {
         }
     }
 
-    /// Answers one request, of version 1.
+    /// Answers one request: ApiVersions of version 0, as a broker does before a login, or another of version 1.
     private static void exchange(Socket client, Authenticator authenticator) throws IOException {
         var in = new DataInputStream(client.getInputStream());
         ByteBuffer request = ByteBuffer.wrap(in.readNBytes(in.readInt()));
         short api = request.getShort(0);
         ByteBuffer response = ByteBuffer.allocate(4096).putInt(request.getInt(4));
         request.position(10 + Math.max(0, request.getShort(8)));
-        if (api == HANDSHAKE) {
+        if (api == API_VERSIONS) {
+            response.putShort((short) 0).putInt(1).putShort(AUTHENTICATE).putShort((short) 0).putShort((short) 1);
+        } else if (api == HANDSHAKE) {
             response.putShort((short) 0).putInt(0);
         } else if (api == AUTHENTICATE) {
             var message = new byte[request.getInt()];
