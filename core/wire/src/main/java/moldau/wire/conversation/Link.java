@@ -414,12 +414,11 @@ public final class Link {
             manner.sent(size);
             boolean isPooled = size >= POOLED_BYTES_MIN && connection.unsentBytes() + size <= POOLED_BYTES_MAX;
             Buffers.Lease lease = isPooled ? loop.buffers().acquire(size) : null;
-            if (lease == null) {
-                connection.send(out.copyTo(ByteBuffer.allocate(size)).flip());
-            } else {
-                out.copyTo(lease.bytes()).flip();
-                connection.send(lease);
-            }
+            ByteBuffer copy = out.copyTo(lease == null ? ByteBuffer.allocate(size) : lease.bytes()).flip();
+            // The writer would keep the records' whole arrays alive until the next request, outside of any budget.
+            out.begin();
+            if (lease == null) connection.send(copy);
+            else connection.send(lease);
         }
 
         /// @return -1 if there is none that both know

@@ -2,10 +2,12 @@ package moldau.wire.conversation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -25,6 +27,7 @@ import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsRequest;
 import moldau.wire.message.ApiVersionsResponse;
 import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import org.junit.jupiter.api.Test;
@@ -131,6 +134,41 @@ class LinkTest {
     }
 
     @Test
+    void anOpenConnectionDoesNotKeepTheRecordsThatItHasSent() throws Exception {
+        try (var node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
+            Thread.ofVirtual().start(() -> serve(node));
+            var way = new Link.Way(world.network(), world.loops().data(0), world.clock(), "test", 20_000);
+            var link = new Link(way, new Plain(), new Endpoint("127.0.0.1", node.getLocalPort()));
+            var sent = new CompletableFuture<WeakReference<byte[]>>();
+            way.loop().post(() -> produce(link, way.loop(), sent));
+
+            WeakReference<byte[]> records = sent.get(30, TimeUnit.SECONDS);
+            System.gc();
+
+            assertNull(records.get());
+        }
+    }
+
+    private static void produce(Link link, Loop loop, CompletableFuture<WeakReference<byte[]>> sent) {
+        var records = ByteBuffer.allocate(WireWriter.SPLICE_BYTES_MIN);
+        var watched = new WeakReference<>(records.array());
+        var topic = ProduceRequest.Topic.DEFAULT.withName("t")
+                .withPartitionData(List.of(new ProduceRequest.Partition(0, records)));
+        link.ask(ProduceRequest.DEFAULT.withAcks((short) 0).withTopicData(List.of(topic)), new Link.Reply() {
+            @Override
+            public void answered(Response response, int version) {
+                loop.post(() -> sent.complete(watched));
+            }
+
+            @Override
+            public void unanswered(Silence why) {
+                sent.completeExceptionally(new AssertionError(why));
+            }
+        });
+    }
+
+    @Test
     void aBugInParsingIsReportedAndLeavesTheRequestUnanswered() throws Exception {
         var planted = new Planted("in a response");
         var faulty = new Plain() {
@@ -182,12 +220,15 @@ class LinkTest {
                 byte[] frame = new byte[in.readInt()];
                 in.readFully(frame);
                 ByteBuffer request = ByteBuffer.wrap(frame);
-                assertEquals(Api.API_VERSIONS.key(), request.getShort());
+                short key = request.getShort();
+                if (key == Api.PRODUCE.key()) continue;
+                assertEquals(Api.API_VERSIONS.key(), key);
                 int version = request.getShort();
                 boolean isKnown = version <= OLDER_MAX;
                 var its = ApiVersionsResponse.ApiVersion.DEFAULT
                         .withApiKey(Api.API_VERSIONS.key()).withMaxVersion(OLDER_MAX);
-                var answer = ApiVersionsResponse.DEFAULT.withApiKeys(List.of(its, its.withApiKey(Api.METADATA.key())))
+                var answer = ApiVersionsResponse.DEFAULT.withApiKeys(
+                        List.of(its, its.withApiKey(Api.METADATA.key()), its.withApiKey(Api.PRODUCE.key())))
                         .withErrorCode(isKnown ? Errors.NONE : Errors.UNSUPPORTED_VERSION);
                 var out = new WireWriter().begin();
                 int begun = out.beginFrame();

@@ -124,7 +124,16 @@ final class Accumulator {
 
     /// Whether a record of so many bytes has to wait until others are gone. One alone never does.
     boolean isFullFor(long size) {
-        return bytesHeld > 0 && bytesHeld + size + Math.max(0, slackBytes - FREE_SLACK_BYTES) > limits.bufferBytes();
+        return bytesHeld > 0 && size > freeBytes();
+    }
+
+    /// What the batches leave of `buffer.memory`. Spare arrays may take no more than that.
+    private long freeBytes() {
+        return limits.bufferBytes() - bytesHeld - Math.max(0, slackBytes - FREE_SLACK_BYTES);
+    }
+
+    long spareBytes() {
+        return builders.keptBytes();
     }
 
     /// Returns a latch that opens at the next [#signal]. Threads wait for it outside the monitor, because on Java 21 a
@@ -204,8 +213,6 @@ final class Accumulator {
             BatchBuilder builder = builders.take();
             lane.filling = new ProducerBatch(lane, builder, nowNanos.getAsLong());
             builder.growUpTo(lane.batchBytes(limits));
-            // Behind several that wait it will be filled; else most batches are small.
-            if (lane.ready.size() > 1) builder.expect(lane.batchBytes(limits));
             lane.filling.turn = turn;
             alive.add(lane.filling);
         }
@@ -213,20 +220,26 @@ final class Accumulator {
         assert batch.turn == turn : "records of two transactions in a batch of " + lane;
         batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
         long capacityBefore = batch.capacity();
+        // Behind several that wait it will be filled; else most batches are small.
+        if (opens && lane.ready.size() > 1) batch.expect(lane.batchBytes(limits));
         int sizeBefore = batch.plainSize();
         batch.append(event, timestampMs, receipt);
         partitioning.took(batch.plainSize() - sizeBefore);
         batch.bytesHeld += size;
         bytesHeld += size;
-        setSlack(batch, Math.max(0, batch.capacity() - batch.bytesHeld));
-        // Open batches can fill buffer.memory without taking a spare array, which must then make room.
-        if (batch.capacity() > capacityBefore) builders.shrinkTo(limits.bufferBytes() - bytesHeld - slackBytes);
+        countSlack(batch);
+        // Spare arrays make room for every array that grows.
+        if (batch.capacity() > capacityBefore) builders.shrinkTo(freeBytes());
         lane.sealIfFull(limits);
         if (lane.filling != null && !isFull) return opens ? Added.OPENS : Added.JOINS;
         if (limits.compression().codec() != Codec.NONE && bytesHeld > limits.bufferBytes() / PLAIN_DIVISOR) {
             toCompress = lane.ready.getLast();
         }
         return Added.FILLS;
+    }
+
+    private void countSlack(ProducerBatch batch) {
+        setSlack(batch, Math.max(0, batch.capacity() - batch.bytesHeld));
     }
 
     private void setSlack(ProducerBatch batch, long bytes) {
@@ -248,6 +261,7 @@ final class Accumulator {
         bytesHeld -= savedBytes;
         signal();
     }
+
     /// Makes two of a batch that was refused as too large. They wait where it would have waited.
     void split(ProducerBatch batch) {
         ProducerBatch second = new ProducerBatch(batch.lane, builders.take(), batch.bornNanos);
@@ -259,6 +273,9 @@ final class Accumulator {
         alive.add(second);
         alive.remove(batch);
         setSlack(batch, 0);
+        countSlack(first);
+        countSlack(second);
+        builders.shrinkTo(freeBytes());
         batch.lane.again(second);
         batch.lane.again(first);
     }
@@ -273,8 +290,8 @@ final class Accumulator {
         bytesHeld -= batch.bytesHeld;
         setSlack(batch, 0);
         assert alive.isEmpty() ? bytesHeld == 0 : bytesHeld >= 0 : bytesHeld + " bytes in " + alive.size() + " batches";
-        // Shared receipts are told the records of a batch that has failed, so it keeps their bytes.
         if (outcome.failure() == null) builders.give(batch.takeBuilder());
+        else batch.dropUnneededBytes();
         lastTold = batch.done;
         signal();
     }

@@ -163,7 +163,18 @@ final class ProducerBatch {
         return builder.capacity();
     }
 
-    /// For a batch that is written, or split.
+    /// Makes room for so many bytes at once.
+    void expect(int bytes) {
+        builder.expect(bytes);
+    }
+
+    /// New records take the room of a failed batch while its callbacks still run. Its bytes stay only for a request
+    /// that holds them, or for shared receipts, which are told the records.
+    void dropUnneededBytes() {
+        if (!isUnderWay && tags == null) takeBuilder();
+    }
+
+    /// For a batch that is over, or split.
     synchronized BatchBuilder takeBuilder() {
         assert !isUnderWay && builder != null : "the bytes of a batch of " + lane + " are not free";
         BatchBuilder free = builder;

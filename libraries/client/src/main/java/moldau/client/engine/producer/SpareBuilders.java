@@ -31,6 +31,10 @@ final class SpareBuilders {
         spare.addLast(builder);
     }
 
+    long keptBytes() {
+        return keptBytes;
+    }
+
     /// Drops builders until the rest take at most so many bytes.
     void shrinkTo(long bytes) {
         while (keptBytes > bytes && !spare.isEmpty()) keptBytes -= spare.removeFirst().capacity();
