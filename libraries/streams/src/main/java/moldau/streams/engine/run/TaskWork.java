@@ -281,18 +281,24 @@ final class TaskWork {
             if (each.isBusy || isPaused) readyBytes += each.task.bufferedBytes();
         }
         memory.holds(tasks.uncommittedBytes(), bufferedBytes);
-        // Empty queues pause only while there is enough work, because a task may be waiting for one of them.
-        if (memory.isEnoughInput(bufferedBytes)) most = memory.isEnoughInput(readyBytes) ? -1 : 0;
+        if (memory.isEnoughInput(bufferedBytes)) most = 0;
         for (HeldTask each : tasks.all()) {
             if (!each.isRunning()) continue;
             for (TopicPartition input : each.task.inputs()) {
-                if (each.task.buffered(input) > most) {
+                if (each.task.buffered(input) > most || waitsForRoom(input, readyBytes)) {
                     if (each.full.add(input)) consumer.pause(List.of(input));
                 } else if (each.full.remove(input)) {
                     consumer.resume(List.of(input));
                 }
             }
         }
+    }
+
+    /// Empty queues pause only while there is enough work, because a task may be waiting for one of them. An input that
+    /// keeps up has twice the room, or it would wait until slow tasks have worked off their queues.
+    private boolean waitsForRoom(TopicPartition input, long readyBytes) {
+        return memory.isEnoughInput(readyBytes / 2)
+                || memory.isEnoughInput(readyBytes) && consumer.lag(input) >= MANY_RECORDS;
     }
 
     void commitInTime() {
