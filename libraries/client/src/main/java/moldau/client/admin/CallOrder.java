@@ -18,6 +18,8 @@ final class CallOrder {
     static final int READS_MAX = 16;
     /// How long a running call keeps the later ones waiting.
     private static final long TURN_NANOS = 500_000_000L;
+    /// While one call after another outlasts its turn, the turns are halved down to this, so that they do not add up.
+    private static final long TURN_NANOS_MIN = 50_000_000L;
     /// A call waits for others at most this long, and at most a quarter of its timeout.
     private static final long WAIT_MS_MAX = 5_000;
 
@@ -29,6 +31,7 @@ final class CallOrder {
     /// Completes when all changes of a subject that have left the queue have ended.
     private final Map<CallEffect.Subject, CompletableFuture<?>> changing = new HashMap<>();
     private CompletableFuture<Void> alarm = CompletableFuture.completedFuture(null);
+    private long turnNanos = TURN_NANOS;
 
     /// @param start is completed when the call may start; what depends on it must not block
     /// @param end completes normally when the call has ended, which it may do before it has started
@@ -58,7 +61,10 @@ final class CallOrder {
     private synchronized void advance() {
         alarm.cancel(false);
         long nowNanos = System.nanoTime();
-        inTurn.entrySet().removeIf(each -> each.getKey().end.isDone() || each.getValue() - nowNanos <= 0);
+        if (inTurn.values().removeIf(endNanos -> endNanos - nowNanos <= 0)) {
+            turnNanos = Math.max(TURN_NANOS_MIN, turnNanos / 2);
+        }
+        if (inTurn.keySet().removeIf(each -> each.end.isDone()) || waiting.size() <= 1) turnNanos = TURN_NANOS;
         while (!waiting.isEmpty() && mayStart(waiting.peek())) admit(waiting.remove());
         if (waiting.isEmpty()) return;
         alarm = new CompletableFuture<>();
@@ -81,7 +87,7 @@ final class CallOrder {
         CompletableFuture<Void> ended = CompletableFuture.allOf(free, call.end);
         for (CallEffect.Subject each : call.effect.subjects()) changing.put(each, ended);
         ended.thenRun(() -> forget(call, ended));
-        inTurn.put(call, System.nanoTime() + TURN_NANOS);
+        inTurn.put(call, System.nanoTime() + turnNanos);
         free.thenRun(() -> call.start.complete(null));
     }
 

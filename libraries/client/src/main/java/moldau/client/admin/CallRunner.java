@@ -10,10 +10,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -50,7 +52,10 @@ final class CallRunner {
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
             TimeUnit.SECONDS, new SynchronousQueue<>(), Thread.ofVirtual().name("admin-call").factory(),
             (afterClose, _) -> Thread.startVirtualThread(afterClose));
-    private final CallThreads ofAllCalls;
+    /// The first thread of each call comes from a limit of its own. The keys of two calls can take all further threads
+    /// while their broker is down.
+    private final CallThreads firstThreads;
+    private final CallThreads furtherThreads;
     private final Set<Step<?>> underWay = ConcurrentHashMap.newKeySet();
     private final Set<Thread> inCallback = ConcurrentHashMap.newKeySet();
     private boolean closing;
@@ -64,7 +69,8 @@ final class CallRunner {
     /// @param threadsMax how many keys of one call are worked on at once
     CallRunner(Links links, int retries, int threadsMax) {
         this.threadsMax = threadsMax;
-        this.ofAllCalls = new CallThreads(2 * threadsMax, pool);
+        this.firstThreads = new CallThreads(2 * threadsMax, pool);
+        this.furtherThreads = new CallThreads(2 * threadsMax, pool);
         this.links = links;
         this.defaultTimeoutMs = (int) links.timeoutMs();
         this.retries = retries;
@@ -147,10 +153,12 @@ final class CallRunner {
     private final class Call {
 
         final CompletableFuture<Void> start = new CompletableFuture<>();
-        final CallThreads threads = new CallThreads(threadsMax, ofAllCalls);
         final AbstractOptions<?> options;
         final int timeoutMs;
         private final List<Step<?>> steps = new ArrayList<>();
+        private final Queue<Step<?>> due = new ConcurrentLinkedQueue<>();
+        private final CallThreads first = new CallThreads(1, firstThreads);
+        private final CallThreads further = new CallThreads(threadsMax - 1, furtherThreads);
 
         Call(AbstractOptions<?> options) {
             this.options = options;
@@ -176,6 +184,21 @@ final class CallRunner {
             after.whenComplete((_, _) -> ofKeys.forEach(Step::schedule));
             submit(keys);
             return futures;
+        }
+
+        /// Runs an attempt on whichever kind of thread is free sooner.
+        void execute(Step<?> step) {
+            due.add(step);
+            first.execute(() -> runNext(first, firstThreads));
+            if (steps.size() > 1) further.execute(() -> runNext(further, furtherThreads));
+        }
+
+        private void runNext(CallThreads ofCall, CallThreads ofAllCalls) {
+            Step<?> step = due.poll();
+            if (step != null) step.run();
+            ofAllCalls.release();
+            ofCall.release();
+            if (step != null) step.settle();
         }
 
         void submit(Collection<?> subjects) {
@@ -218,14 +241,16 @@ final class CallRunner {
         }
 
         void schedule() {
-            if (!decided.isDone()) call.threads.execute(this::run);
+            if (!decided.isDone()) call.execute(this);
         }
 
-        private void run() {
+        void run() {
             attempt = new FutureTask<>(question::get);
             if (!decided.isDone() && !isCut) attempt.run();
-            ofAllCalls.release();
-            call.threads.release();
+        }
+
+        /// Takes the outcome of the attempt. This may run the program's callbacks.
+        void settle() {
             if (decided.isDone() || isCut) return;
             try {
                 A found = attempt.get();
@@ -271,6 +296,7 @@ final class CallRunner {
             }
         }
     }
+
     /// Returns the exception for a call that has timed out. If the last attempt exceeded a quota, that error is
     /// returned instead of a timeout, as programs written for Kafka expect.
     ///

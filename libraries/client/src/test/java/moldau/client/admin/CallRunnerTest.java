@@ -90,6 +90,13 @@ class CallRunnerTest {
     }
 
     @Test
+    void callsThatHangWithManyKeysLeaveAThreadForTheNext() throws Exception {
+        for (int i = 0; i < THREADS; i++) heldCall();
+        var answers = runner.one(new ListOffsetsOptions(), KEYS, key -> -key);
+        for (int key : KEYS) assertEquals(-key, answers.get(key).get());
+    }
+
+    @Test
     void callsShareTheirThreads() throws Exception {
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
         for (int i = 0; i < 2_000; i++) runner.done(new ListTopicsOptions(), () -> threads.add(Thread.currentThread()));
