@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
+import moldau.client.common.MetricName;
 import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
 import moldau.client.common.serialization.ByteArrayDeserializer;
@@ -379,6 +381,13 @@ class InstanceLifeTest {
                 "producer-metrics record-send-total", 2.0);
         Lab.until("counted", () -> streams.metrics().values().stream().filter(each -> each.metricValue().equals(
                 expected.get(each.metricName().group() + " " + each.metricName().name()))).count() == expected.size());
+        for (String name : List.of("client-state", "thread-state", "recording-level")) {
+            var listed = streams.metrics().keySet().stream().filter(each -> each.name().equals(name)).toList();
+            assertEquals(1, listed.size(), name);
+            var formerTags = new HashMap<>(listed.getFirst().tags());
+            assertTrue(formerTags.keySet().removeAll(List.of("process-id", "application-id")), name);
+            assertTrue(streams.metrics().containsKey(new MetricName(name, listed.getFirst().group(), "", formerTags)));
+        }
         streams.close();
         assertEquals(Map.of(), streams.metrics());
     }

@@ -100,6 +100,9 @@ final class InstanceOverview {
                 .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
                 // Micrometer tells a counter by this class, where the name does not.
                 .add("failed-stream-threads", "Threads that have failed.", CumulativeSum.over(failedThreads::sum));
+        // Dashboards for release 0.6.0 read these without the process id.
+        MetricGroup ofClient = metrics.group("stream-metrics", "client-id", clientId);
+        showNumbers(metrics, ofClient, ofClient, state);
     }
 
     /// Adds the metrics that Kafka Streams tags with the process id.
@@ -108,12 +111,16 @@ final class InstanceOverview {
     /// @return removes them again
     static Runnable showOfProcess(InstanceMetrics metrics, String clientId, String applicationId, String processId,
             Supplier<KafkaStreams.State> state) {
-        MetricGroup ofState = metrics
-                .group("stream-metrics", "process-id", processId, "application-id", applicationId, "client-id",
-                        clientId)
-                .value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal());
-        MetricGroup ofLevel = metrics.group("stream-metrics", "process-id", processId, "client-id", clientId)
-                .value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id);
+        MetricGroup ofState = metrics.group(
+                "stream-metrics", "process-id", processId, "application-id", applicationId, "client-id", clientId);
+        MetricGroup ofLevel = metrics.group("stream-metrics", "process-id", processId, "client-id", clientId);
+        showNumbers(metrics, ofState, ofLevel, state);
         return () -> List.of(ofState, ofLevel).forEach(MetricGroup::remove);
+    }
+
+    private static void showNumbers(
+            InstanceMetrics metrics, MetricGroup ofState, MetricGroup ofLevel, Supplier<KafkaStreams.State> state) {
+        ofState.value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal());
+        ofLevel.value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id);
     }
 }

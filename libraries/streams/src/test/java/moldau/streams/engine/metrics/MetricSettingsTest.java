@@ -3,7 +3,9 @@ package moldau.streams.engine.metrics;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.List;
 import java.util.Map;
+import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
 
 /// The settings that say over which time a thread's figures are reported.
@@ -20,6 +22,20 @@ class MetricSettingsTest {
             meters.punctuated(1);
             assertEquals("In the last 150 ms t had records: 0, punctuations: 1, commits: 0", summary.lineIfDue(250));
             assertNull(new ThreadSummary("t", meters, -1, 0).lineIfDue(1_000));
+        }
+    }
+
+    @Test
+    void aSuppressionBufferHasKafkasTagAndTheFormerOne() {
+        try (InstanceMetrics metrics = InstanceMetrics.unreported(Map.of("metrics.recording.level", "DEBUG"));
+                var meters = new StoreMeters(metrics, new TaskMeters(metrics, new TaskId(0, 0)), "held", null)) {
+            meters.isBuffer();
+            meters.buffered(3, 99);
+            for (String tag : List.of("in-memory-suppression-state-id", "in-memory-suppress-state-id")) {
+                var name = metrics.group("stream-state-metrics", "thread-id", Thread.currentThread().getName(),
+                        "task-id", "0_0", tag, "held").name("suppression-buffer-count-max", "");
+                assertEquals(3.0, new ListedMetrics(metrics.metrics()).get(name).metricValue());
+            }
         }
     }
 
