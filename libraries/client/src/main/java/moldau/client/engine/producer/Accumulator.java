@@ -219,7 +219,6 @@ final class Accumulator {
         ProducerBatch batch = lane.filling;
         assert batch.turn == turn : "records of two transactions in a batch of " + lane;
         batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
-        long capacityBefore = batch.capacity();
         // Behind several that wait it will be filled; else most batches are small.
         if (opens && lane.ready.size() > 1) batch.expect(lane.batchBytes(limits));
         int sizeBefore = batch.plainSize();
@@ -229,7 +228,7 @@ final class Accumulator {
         bytesHeld += size;
         countSlack(batch);
         // Spare arrays make room for every array that grows.
-        if (batch.capacity() > capacityBefore) builders.shrinkTo(freeBytes());
+        builders.shrinkTo(freeBytes());
         lane.sealIfFull(limits);
         if (lane.filling != null && !isFull) return opens ? Added.OPENS : Added.JOINS;
         if (limits.compression().codec() != Codec.NONE && bytesHeld > limits.bufferBytes() / PLAIN_DIVISOR) {
