@@ -397,10 +397,10 @@ public final class Shard {
         told.clear();
     }
 
+    /// Nothing may escape from here, or the other partitions would later write buffers that were reused meanwhile.
     private void write(Partition partition) {
-        if (partition.isGone()) return;
         try {
-            partition.write();
+            if (!partition.isGone()) partition.write();
         } catch (RuntimeException | Error failure) {
             broken(partition, failure);
         }
