@@ -143,13 +143,14 @@ final class HistoryBlock {
         byte[] states = new byte[Math.ceilDiv(known, 4)];
         int room = ADVANCE_BYTES + (slot + 1) * SLOT_BYTES - bytes.position() - FRAME_BYTES - 1 - states.length;
         for (Measured each : sample.byWorth()) {
-            char[] codes = codes(sample.values().get(each));
             Integer id = ids.get(each);
+            if (id == null && names.size() >= NAMES_MAX + slot * SLOT_NAMES) continue;
+            char[] codes = codes(sample.values().get(each));
             boolean isSame = id != null && Arrays.equals(codes, last.get(id));
             int cost = isSame ? 0 : codes.length * Character.BYTES;
             if (id == null) {
                 int length = text(each).length;
-                boolean hasPlace = names.size() < NAMES_MAX + (sample.isQuiet(each) ? 0 : slot * SLOT_NAMES);
+                boolean hasPlace = names.size() < NAMES_MAX || !sample.isQuiet(each);
                 if (!hasPlace || length > NAME_BYTES_MAX) continue;
                 cost += 2 + length;
             }

@@ -2,15 +2,24 @@ package moldau.history;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /// The metrics of the node, its topics and groups for one interval. A missing value means unknown.
 public final class HistorySample {
     private final long atMs;
-    private final Map<Measured, double[]> values = new HashMap<>();
+    /// Groups arrive in the order of their names, which saves most of the sorting among those that rank the same.
+    private final Map<Measured, double[]> values = new LinkedHashMap<>();
+
+    private record Ranked(Measured of, double weight, double then) implements Comparable<Ranked> {
+        @Override
+        public int compareTo(Ranked other) {
+            int order = Double.compare(other.weight, weight);
+            if (order == 0) order = Double.compare(other.then, then);
+            return order != 0 ? order : of.name().compareTo(other.of.name());
+        }
+    }
 
     /// @param atMs the start of the interval
     public HistorySample(long atMs) {
@@ -53,12 +62,12 @@ public final class HistorySample {
     public List<Measured> all(Measured.Kind kind) {
         Measure then = kind == Measured.Kind.GROUP ? Measure.RECORDS_READ : Measure.SIZE;
         // The keys are computed once, because a node sorts all its groups every ten seconds.
-        record Ranked(Measured of, double weight, double then) {}
-        return values.keySet().stream().filter(each -> each.kind() == kind)
-                .map(each -> new Ranked(each, weight(each), known(each, then)))
-                .sorted(Comparator.comparingDouble(Ranked::weight).thenComparingDouble(Ranked::then).reversed()
-                        .thenComparing(each -> each.of.name()))
-                .map(Ranked::of).toList();
+        var ranked = new ArrayList<Ranked>();
+        values.forEach((of, own) -> {
+            if (of.kind() == kind) ranked.add(new Ranked(of, weight(kind, own), known(kind, own, then)));
+        });
+        ranked.sort(null);
+        return ranked.stream().map(Ranked::of).toList();
     }
 
     /// Returns the entries by their priority for storage: the node, and then alternately the busiest topics and groups.
@@ -75,20 +84,20 @@ public final class HistorySample {
 
     /// Whether a topic had no traffic, or a group had neither lag nor progress.
     boolean isQuiet(Measured of) {
-        return weight(of) == 0;
+        return weight(of.kind(), values.get(of)) == 0;
     }
 
-    private double weight(Measured of) {
-        return switch (of.kind()) {
+    private static double weight(Measured.Kind kind, double[] own) {
+        return switch (kind) {
             case NODE -> 1;
-            case TOPIC -> known(of, Measure.BYTES_IN) + known(of, Measure.BYTES_OUT);
-            case GROUP -> known(of, Measure.BEHIND_MS) + Math.signum(known(of, Measure.LAG))
-                    + Math.signum(known(of, Measure.RECORDS_READ));
+            case TOPIC -> known(kind, own, Measure.BYTES_IN) + known(kind, own, Measure.BYTES_OUT);
+            case GROUP -> known(kind, own, Measure.BEHIND_MS) + Math.signum(known(kind, own, Measure.LAG))
+                    + Math.signum(known(kind, own, Measure.RECORDS_READ));
         };
     }
 
-    private double known(Measured of, Measure measure) {
-        double value = get(of, measure);
+    private static double known(Measured.Kind kind, double[] own, Measure measure) {
+        double value = own[kind.measures().indexOf(measure)];
         return Double.isNaN(value) ? 0 : value;
     }
 }

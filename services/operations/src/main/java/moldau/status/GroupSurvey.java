@@ -3,6 +3,7 @@ package moldau.status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -71,7 +72,7 @@ public final class GroupSurvey {
         var request = DescribeClusterRequest.DEFAULT.withLagsAfterGroup("");
         var pages = EachBroker.pages(admin, brokers, request, each -> each.lagPage() == null
                 || each.lagPage().next() == null ? null : request.withLagsAfterGroup(each.lagPage().next()));
-        var byName = new HashMap<String, GroupStats>();
+        var byName = new LinkedHashMap<String, GroupStats>();
         boolean isWhole = pages.size() == brokers.size();
         for (var each : pages.values().stream().flatMap(List::stream).map(it -> it.lagPage()).toList()) {
             if (each == null) continue;

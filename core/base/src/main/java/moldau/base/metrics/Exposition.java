@@ -43,6 +43,18 @@ public final class Exposition {
     private Metric current;
     private String currentName;
 
+    /// Labels that are escaped once, for all the values that have them.
+    public static final class Labels {
+        private final String text;
+
+        /// @param tags alternating names and values, of at least one label
+        public Labels(String... tags) {
+            var all = new StringBuilder(64);
+            for (int i = 0; i < tags.length; i += 2) label(all, i == 0 ? '{' : ',', word(tags[i], false), tags[i + 1]);
+            text = all.toString();
+        }
+    }
+
     /// Writes to `sink` piece by piece, so that no page is ever in memory as a whole. Call [#flush] at the end.
     ///
     /// @param recent kept from one page to the next
@@ -73,13 +85,25 @@ public final class Exposition {
     ///
     /// @param tags alternating names and values
     public void sample(Metric metric, double value, String... tags) throws IOException {
-        if (metric != current) {
-            current = metric;
-            currentName = name(metric);
-            family(metric, currentName, Map.of());
-        }
+        begin(metric);
         sample(currentName, Arrays.asList(tags), null, value);
         if (out.length() >= PIECE_CHARS) flush();
+    }
+
+    /// As [#sample], with the label `partition` after the others.
+    public void sampleOfPartition(Metric metric, double value, Labels labels, int partition) throws IOException {
+        begin(metric);
+        out.append(currentName).append(labels.text).append(",partition=\"").append(partition).append("\"} ");
+        number(value);
+        out.append('\n');
+        if (out.length() >= PIECE_CHARS) flush();
+    }
+
+    private void begin(Metric metric) throws IOException {
+        if (metric == current) return;
+        current = metric;
+        currentName = name(metric);
+        family(metric, currentName, Map.of());
     }
 
     public void flush() throws IOException {
@@ -147,11 +171,11 @@ public final class Exposition {
         out.append(name);
         char before = '{';
         for (int i = 0; i < tags.size(); i += 2) {
-            label(before, word(tags.get(i), false), tags.get(i + 1));
+            label(out, before, word(tags.get(i), false), tags.get(i + 1));
             before = ',';
         }
         if (quantile != null) {
-            label(before, "quantile", quantile);
+            label(out, before, "quantile", quantile);
             before = ',';
         }
         if (before == ',') out.append('}');
@@ -160,8 +184,8 @@ public final class Exposition {
         out.append('\n');
     }
 
-    private void label(char before, String name, String value) {
-        out.append(before).append(name).append("=\"").append(escaped(value, true)).append('"');
+    private static void label(StringBuilder to, char before, String name, String value) {
+        to.append(before).append(name).append("=\"").append(escaped(value, true)).append('"');
     }
 
     private void number(double value) {
@@ -197,6 +221,7 @@ public final class Exposition {
     }
 
     private static String escaped(String text, boolean isLabel) {
+        if (text.indexOf('\\') < 0 && text.indexOf('\n') < 0 && text.indexOf('"') < 0) return text;
         String escaped = text.replace("\\", "\\\\").replace("\n", "\\n");
         return isLabel ? escaped.replace("\"", "\\\"") : escaped;
     }

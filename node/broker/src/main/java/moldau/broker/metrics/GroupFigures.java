@@ -1,6 +1,7 @@
 package moldau.broker.metrics;
 
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -79,18 +80,24 @@ public record GroupFigures(
         to.value(PARTITIONS, partitions.failed, "state", "failed");
         for (String each : PROTOCOLS) to.value(GROUPS, 0, "protocol", each);
         for (String each : STATES) to.value(STREAMS_GROUPS, 0, "state", each);
+        var counts = new LinkedHashMap<List<String>, int[]>();
         for (ListGroupsResponse.Group each : groups) {
-            to.value(GROUPS, 1, "protocol", each.groupType());
-            switch (each.groupType()) {
-                case STREAMS -> to.value(STREAMS_GROUPS, 1, "state", each.groupState());
-                case "consumer" -> to.value(CONSUMER_GROUPS, 1, "state", each.groupState());
-                case "share" -> to.value(SHARE_GROUPS, 1, "state", each.groupState());
-                default -> {
-                    to.value(CLASSIC_GROUPS, 1);
-                    if (CLASSIC_STATES.get(each.groupState()) instanceof Metric state) to.value(state, 1);
-                }
+            counts.computeIfAbsent(List.of(each.groupType(), each.groupState()), _ -> new int[1])[0]++;
+        }
+        counts.forEach((key, count) -> reportGroups(key.getFirst(), key.getLast(), count[0], to));
+        EVENTS.forEach((event, metric) -> to.value(metric, events.getOrDefault(event, 0L)));
+    }
+
+    private static void reportGroups(String type, String state, int count, Readings to) {
+        to.value(GROUPS, count, "protocol", type);
+        switch (type) {
+            case STREAMS -> to.value(STREAMS_GROUPS, count, "state", state);
+            case "consumer" -> to.value(CONSUMER_GROUPS, count, "state", state);
+            case "share" -> to.value(SHARE_GROUPS, count, "state", state);
+            default -> {
+                to.value(CLASSIC_GROUPS, count);
+                if (CLASSIC_STATES.get(state) instanceof Metric metric) to.value(metric, count);
             }
         }
-        EVENTS.forEach((event, metric) -> to.value(metric, events.getOrDefault(event, 0L)));
     }
 }

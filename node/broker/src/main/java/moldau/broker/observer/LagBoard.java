@@ -1,10 +1,8 @@
 package moldau.broker.observer;
 
-import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import moldau.base.Clock;
 import moldau.wire.message.DescribeClusterResponse.GroupLag;
 import moldau.wire.message.DescribeClusterResponse.LagPage;
@@ -15,7 +13,7 @@ public final class LagBoard {
 
     private static final int PAGE_GROUPS = 1_000;
 
-    private record Posted(NavigableMap<String, GroupLag> groups, boolean isWhole, long atMs) {}
+    private record Posted(List<GroupLag> groups, boolean isWhole, long atMs) {}
 
     private final Clock clock;
     private volatile boolean isInUse;
@@ -30,11 +28,10 @@ public final class LagBoard {
         isInUse = true;
     }
 
+    /// @param groups in the order of their names
     /// @param isWhole false while a coordinator is loading
     public void post(List<GroupLag> groups, boolean isWhole) {
-        var byName = new TreeMap<String, GroupLag>();
-        for (GroupLag each : groups) byName.put(each.groupId(), each);
-        posted = new Posted(byName, isWhole, clock.nowMs());
+        posted = new Posted(groups, isWhole, clock.nowMs());
     }
 
     /// Returns null if this node does not compute lag.
@@ -43,10 +40,11 @@ public final class LagBoard {
     public LagPage page(String after) {
         Posted last = posted;
         if (last == null) return isInUse ? LagPage.DEFAULT : null;
-        var groups = new ArrayList<GroupLag>();
-        Iterator<GroupLag> rest = last.groups.tailMap(after, after.isEmpty()).values().iterator();
-        while (rest.hasNext() && groups.size() < PAGE_GROUPS) groups.add(rest.next());
-        String next = rest.hasNext() ? groups.getLast().groupId() : null;
+        int from = after.isEmpty() ? 0 : Math.abs(1 + Collections.binarySearch(
+                last.groups, GroupLag.DEFAULT.withGroupId(after), Comparator.comparing(GroupLag::groupId)));
+        int to = Math.min(from + PAGE_GROUPS, last.groups.size());
+        List<GroupLag> groups = List.copyOf(last.groups.subList(from, to));
+        String next = to < last.groups.size() ? groups.getLast().groupId() : null;
         return new LagPage(clock.nowMs() - last.atMs, last.isWhole, next, groups);
     }
 }

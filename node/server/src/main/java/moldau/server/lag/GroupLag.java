@@ -3,7 +3,6 @@ package moldau.server.lag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import moldau.status.LagTotal;
 import moldau.status.PartitionLag;
 
@@ -12,22 +11,24 @@ import moldau.status.PartitionLag;
 /// @param isKnown false for a share group that has not been measured lately
 record GroupLag(String group, int members, boolean isKnown, List<TopicLag> topics) {
 
-    Stream<PartitionLag> partitions() {
-        return topics.stream().flatMap(each -> each.partitions().stream());
-    }
-
     GroupLag timed(UnaryOperator<PartitionLag> time) {
         var timed = new ArrayList<TopicLag>(topics.size());
         for (TopicLag each : topics) {
-            var partitions = new ArrayList<>(each.partitions());
-            partitions.replaceAll(it -> it.records() > 0 ? time.apply(it) : it);
-            timed.add(each.with(partitions));
+            if (each.records() <= 0) {
+                timed.add(each);
+                continue;
+            }
+            var partitions = new PartitionLag[each.partitions().size()];
+            int at = 0;
+            for (PartitionLag it : each.partitions()) partitions[at++] = it.records() > 0 ? time.apply(it) : it;
+            timed.add(each.with(List.of(partitions)));
         }
-        return new GroupLag(group, members, isKnown, timed);
+        return new GroupLag(group, members, isKnown, List.copyOf(timed));
     }
 
     boolean isSummed() {
-        return topics.stream().anyMatch(each -> !each.isDetailed());
+        for (TopicLag each : topics) if (!each.isDetailed()) return true;
+        return false;
     }
 
     LagTotal total() {

@@ -1,7 +1,9 @@
 package moldau.server.lag;
 
 import java.io.IOException;
-import java.util.NavigableMap;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import moldau.base.metrics.Exposition;
@@ -10,7 +12,9 @@ import moldau.status.PartitionLag;
 
 /// Writes consumer lag under the metric names of kafka_exporter. It takes each group from the result that is the latest
 /// by then, so a scraper that reads slowly keeps no old result in memory.
-record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Exposition to) {
+///
+/// @param latest gives the groups in the order of their names
+record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
 
     private static final String GROUP = "consumergroup";
     private static final Metric OFFSET = group("current_offset", "The group's committed offset in the partition");
@@ -36,6 +40,22 @@ record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Expositi
         void write(String group, T it) throws IOException;
     }
 
+    /// A position among the groups, which it finds again by name when a new result has replaced the old.
+    private static final class Cursor {
+        private GroupLag last;
+        private int at = -1;
+
+        /// Returns null after the last group.
+        GroupLag next(List<GroupLag> groups) {
+            if (last != null && (at >= groups.size() || groups.get(at) != last)) {
+                int found = Collections.binarySearch(groups, last, Comparator.comparing(GroupLag::group));
+                at = found >= 0 ? found : -found - 2;
+            }
+            last = ++at < groups.size() ? groups.get(at) : null;
+            return last;
+        }
+    }
+
     private static Metric group(String name, String help) {
         return Metric.attribute("kafka", GROUP, name, help);
     }
@@ -46,9 +66,7 @@ record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Expositi
 
     void write(long ageMs) throws IOException {
         to.sample(AGE, ageMs / 1e3);
-        to.sample(SUMMED, latest.get().values().stream().filter(GroupLag::isSummed).count());
-        to.sample(UNKNOWN, latest.get().values().stream().flatMap(each -> each.topics().stream())
-                .mapToLong(TopicLag::unknown).sum());
+        writeGaps();
         eachGroup((group, it) -> to.sample(MEMBERS, it.members(), GROUP, group));
         eachTopic((group, it) -> ofTopic(OFFSET_SUM, group, it, it.offsetSum()));
         eachTopic((group, it) -> ofTopic(LAG_SUM, group, it, it.records()));
@@ -58,10 +76,20 @@ record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Expositi
         eachTopic((group, it) -> ofTime(LEFT, group, it, each -> each.leftMs() / 1e3));
     }
 
-    private void eachGroup(Writer<GroupLag> writer) throws IOException {
-        for (var at = latest.get().firstEntry(); at != null; at = latest.get().higherEntry(at.getKey())) {
-            writer.write(at.getKey(), at.getValue());
+    private void writeGaps() throws IOException {
+        long summed = 0;
+        long unknown = 0;
+        for (GroupLag group : latest.get()) {
+            if (group.isSummed()) summed++;
+            for (TopicLag each : group.topics()) unknown += each.unknown();
         }
+        to.sample(SUMMED, summed);
+        to.sample(UNKNOWN, unknown);
+    }
+
+    private void eachGroup(Writer<GroupLag> writer) throws IOException {
+        var cursor = new Cursor();
+        while (cursor.next(latest.get()) instanceof GroupLag each) writer.write(each.group(), each);
     }
 
     private void eachTopic(Writer<TopicLag> writer) throws IOException {
@@ -77,11 +105,10 @@ record GroupLagMetrics(Supplier<NavigableMap<String, GroupLag>> latest, Expositi
     private void ofPartitions(Metric metric, String group, TopicLag it, ToDoubleFunction<PartitionLag> figure)
             throws IOException {
         if (!it.isDetailed()) return;
+        var labels = new Exposition.Labels(GROUP, group, "topic", it.topic());
         for (PartitionLag each : it.partitions()) {
             double value = figure.applyAsDouble(each);
-            if (value < 0) continue;
-            to.sample(metric, value, GROUP, group, "topic", it.topic(), "partition",
-                    Integer.toString(each.partition().partition()));
+            if (value >= 0) to.sampleOfPartition(metric, value, labels, each.partition().partition());
         }
     }
 

@@ -1,8 +1,7 @@
 package moldau.server.lag;
 
 import java.io.IOException;
-import java.util.NavigableMap;
-import java.util.TreeMap;
+import java.util.List;
 import moldau.base.metrics.Exposition;
 import moldau.base.os.JobGuard;
 import moldau.base.os.JvmMemory;
@@ -38,14 +37,14 @@ public final class LagMonitor implements AutoCloseable {
     /// With so many groups, the node measures half as often. That is still as often as the warnings look.
     private static final int MANY_GROUPS = 2_000;
 
-    private record Result(NavigableMap<String, GroupLag> groups, long atNanos) {}
+    private record Result(List<GroupLag> groups, long atNanos) {}
 
     private final Node node;
     private final NodeConnection cluster;
     private final LagRounds rounds;
     private final ReadRates rates = new ReadRates();
     private final Periodic job;
-    private volatile Result last = new Result(new TreeMap<>(), System.nanoTime());
+    private volatile Result last = new Result(List.of(), System.nanoTime());
     private int groupCount;
     private boolean hasLoggedFailure;
 
@@ -85,21 +84,18 @@ public final class LagMonitor implements AutoCloseable {
         long nowNanos = System.nanoTime();
         Vitals.OwnGroups own = node.vitals().groups(image);
         groupCount = own.all().size();
-        var groups = new TreeMap<String, GroupLag>();
-        if (groupCount > 0) {
-            cluster.ask(Job.LAG_METRICS, admin -> rounds.next(admin, image, own.all()))
-                    .forEach(each -> groups.put(each.group(), each));
-        }
+        List<GroupLag> groups = groupCount == 0 ? List.of()
+                : cluster.ask(Job.LAG_METRICS, admin -> rounds.next(admin, image, own.all()));
         last = new Result(groups, nowNanos);
         rates.add(own.all(), groups, nowNanos);
-        node.vitals().lagBoard().post(groups.values().stream().map(each -> GroupSurvey.GroupStats.of(each.group(),
+        node.vitals().lagBoard().post(groups.stream().map(each -> GroupSurvey.GroupStats.of(each.group(),
                 each.members() > 0, each.total(), rates.perSecond(each.group())).row()).toList(), own.isWhole());
     }
 
     /// Writes the last result. Callable from any thread.
     public void write(Exposition to) throws IOException {
         long ageNanos = System.nanoTime() - last.atNanos;
-        new GroupLagMetrics(ageNanos < KEPT_NANOS ? () -> last.groups : TreeMap::new, to).write(ageNanos / 1_000_000);
+        new GroupLagMetrics(ageNanos < KEPT_NANOS ? () -> last.groups : List::of, to).write(ageNanos / 1_000_000);
     }
 
     @Override

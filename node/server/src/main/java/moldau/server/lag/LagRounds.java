@@ -1,6 +1,7 @@
 package moldau.server.lag;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import moldau.state.group.offsets.TopicOffsets;
 import moldau.status.GroupPosition;
 import moldau.status.LagAges;
 import moldau.status.MemberFetches;
+import moldau.status.PartitionLag;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import org.slf4j.Logger;
@@ -36,6 +38,9 @@ final class LagRounds implements AutoCloseable {
     private final int nodeId;
     private final LagTally.Limits limits;
     private final KnownAssignments assignments = new KnownAssignments();
+    private final RepeatedSort<GroupSnapshot> byRank = new RepeatedSort<>(LagTally.BY_RANK);
+    private final RepeatedSort<GroupSnapshot> byName = new RepeatedSort<>(
+            Comparator.comparing((GroupSnapshot each) -> each.listing().groupId()).thenComparing(LagTally.BY_RANK));
     private final ShareGroupSurvey queues;
     private final LagAges ages;
     /// Null before the first round.
@@ -48,7 +53,7 @@ final class LagRounds implements AutoCloseable {
         this.ages = new LagAges(changes -> cluster.consumer(Job.LAG_METRICS, changes), (int) (60_000 / PAUSE_MS));
     }
 
-    /// Blocks.
+    /// Returns the lags in the order of the groups' names. Blocks.
     ///
     /// @throws Unreachable if the node cannot reach itself, which would leave all lag unknown
     List<GroupLag> next(Admin admin, ClusterImage image, List<GroupSnapshot> groups) {
@@ -62,18 +67,27 @@ final class LagRounds implements AutoCloseable {
         var tally = new LagTally(limits, bounds.starts(), bounds.ends(), fetches(admin, groups, bounds));
         if (previous != null) tally.follow(previous);
         previous = tally;
-        var counted = new ArrayList<GroupLag>(groups.size());
-        for (GroupSnapshot each : groups.stream().sorted(LagTally.BY_RANK).toList()) {
-            counted.add(GroupPosition.isQueue(each.listing()) ? tally.ofQueue(each, queues.of(each.listing().groupId()))
-                    : tally.ofConsumers(each, assignments.of(each)));
+        var counted = new GroupLag[groups.size()];
+        var partitions = new ArrayList<PartitionLag>();
+        for (int i : byRank.indexes(groups)) {
+            GroupSnapshot each = groups.get(i);
+            counted[i] = GroupPosition.isQueue(each.listing())
+                    ? tally.ofQueue(each, queues.of(each.listing().groupId()))
+                    : tally.ofConsumers(each, assignments.of(each));
+            for (TopicLag topic : counted[i].topics()) partitions.addAll(topic.partitions());
         }
         try {
-            ages.learn(admin, bounds.ends().known(), counted.stream().flatMap(GroupLag::partitions), brokers);
+            ages.learn(admin, bounds.ends().known(), partitions.stream(), brokers);
         } catch (Unreachable | Refused e) {
             LOG.debug("Some lag in time is not known", e);
         }
-        counted.replaceAll(each -> each.timed(ages::timed));
-        return counted;
+        var timed = new ArrayList<GroupLag>(counted.length);
+        for (int i : byName.indexes(groups)) {
+            // Two coordinators can hold one name after somebody has added partitions to the offsets topic.
+            if (!timed.isEmpty() && timed.getLast().group().equals(counted[i].group())) timed.removeLast();
+            timed.add(counted[i].timed(ages::timed));
+        }
+        return timed;
     }
 
     private Stream<String> topics(List<GroupSnapshot> groups) {

@@ -25,9 +25,10 @@ final class LagTally {
     private static final int SERIES_OF_A_PARTITION = 4;
 
     /// The order in which groups get their partitions kept: those with members, and then by their latest commits.
-    static final Comparator<GroupSnapshot> BY_RANK = Comparator
-            .comparingLong((GroupSnapshot each) -> each.members() > 0 ? Long.MAX_VALUE : lastCommitMs(each)).reversed()
-            .thenComparing(each -> each.listing().groupId());
+    static final Comparator<GroupSnapshot> BY_RANK = (a, b) -> {
+        int order = Long.compare(rank(b), rank(a));
+        return order != 0 ? order : a.listing().groupId().compareTo(b.listing().groupId());
+    };
 
     /// @param seriesMax past so many series, groups without members give only sums
     /// @param partitionsMax what the memory allows, for all groups
@@ -39,9 +40,10 @@ final class LagTally {
     private final MemberFetches fetches;
     private long detailed;
     private long sampled;
-    private final Map<TopicOffsets, TopicLag> counts = new IdentityHashMap<>();
-    /// The counts of the previous round that hold for as long as the offsets are the same.
+    private Map<TopicOffsets, TopicLag> counts = new IdentityHashMap<>();
+    /// The counts of the previous round. They hold for as long as the offsets and the logs are the same.
     private Map<TopicOffsets, TopicLag> earlier = Map.of();
+    private Set<String> unchangedTopics = Set.of();
 
     LagTally(Limits limits, BrokerOffsets starts, BrokerOffsets ends, MemberFetches fetches) {
         this.limits = limits;
@@ -52,15 +54,16 @@ final class LagTally {
 
     /// Takes over the previous round's counts in the topics whose logs have not changed since.
     void follow(LagTally previous) {
-        Set<String> same = ends.byTopic().keySet().stream()
+        unchangedTopics = ends.byTopic().keySet().stream()
                 .filter(topic -> Arrays.equals(ends.byTopic().get(topic), previous.ends.byTopic().get(topic))
                         && Arrays.equals(starts.byTopic().get(topic), previous.starts.byTopic().get(topic)))
                 .collect(Collectors.toSet());
         earlier = previous.counts;
-        earlier.keySet().removeIf(each -> !same.contains(each.topic()));
+        counts = new IdentityHashMap<>(earlier.size());
     }
 
-    private static long lastCommitMs(GroupSnapshot group) {
+    private static long rank(GroupSnapshot group) {
+        if (group.members() > 0) return Long.MAX_VALUE;
         long lastMs = 0;
         for (TopicOffsets each : group.offsets()) lastMs = Math.max(lastMs, each.lastCommitWallMs());
         return lastMs;
@@ -100,7 +103,7 @@ final class LagTally {
 
     private TopicLag count(TopicOffsets offsets, boolean isDetailed) {
         String topic = offsets.topic();
-        TopicLag lag = earlier.get(offsets);
+        TopicLag lag = unchangedTopics.contains(topic) ? earlier.get(offsets) : null;
         if (lag == null || lag.isDetailed() != isDetailed) {
             lag = isDetailed ? TopicLag.detailed(topic, partitions(offsets))
                     : TopicLag.summed(offsets, starts.byTopic().get(topic), ends.byTopic().get(topic));

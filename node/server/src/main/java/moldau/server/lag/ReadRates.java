@@ -2,6 +2,7 @@ package moldau.server.lag;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -18,12 +19,14 @@ final class ReadRates {
 
     private final ArrayDeque<Round> rounds = new ArrayDeque<>();
 
-    void add(List<GroupSnapshot> groups, Map<String, GroupLag> lags, long nowNanos) {
-        var offsets = new HashMap<String, List<TopicOffsets>>();
+    void add(List<GroupSnapshot> groups, List<GroupLag> lags, long nowNanos) {
+        Map<String, List<TopicOffsets>> offsets = HashMap.newHashMap(groups.size());
+        var queues = new HashSet<String>();
         for (GroupSnapshot each : groups) {
-            String name = each.listing().groupId();
-            offsets.put(name, GroupPosition.isQueue(each.listing()) ? startOffsets(lags.get(name)) : each.offsets());
+            if (GroupPosition.isQueue(each.listing())) queues.add(each.listing().groupId());
+            else offsets.put(each.listing().groupId(), each.offsets());
         }
+        for (GroupLag each : lags) if (queues.contains(each.group())) offsets.put(each.group(), startOffsets(each));
         rounds.add(new Round(nowNanos, offsets));
         if (rounds.size() > 3) rounds.remove();
     }

@@ -67,7 +67,7 @@ final class Findings {
     Verdict of(Observation seen, Set<String> open) {
         var found = new ArrayList<Warning>();
         var unmeasured = new HashSet<String>();
-        var named = new HashSet<String>();
+        Set<String> named = HashSet.newHashSet(seen.groups().all().size());
         for (GroupSurvey.GroupStats each : seen.groups().all()) {
             named.add(each.group());
             if (each.lag() < 0 || each.behindMs() < 0) unmeasured.add(each.group());
@@ -98,7 +98,8 @@ final class Findings {
     /// Adds to a trend, and forgets what is too old or, after a clock was set back, of the future.
     private static ArrayDeque<Past> trend(Map<String, ArrayDeque<Past>> all, String name, Past now, long spanMs) {
         ArrayDeque<Past> trend = all.computeIfAbsent(name, _ -> new ArrayDeque<>());
-        trend.removeIf(each -> now.atMs - each.atMs > spanMs || each.atMs > now.atMs);
+        while (!trend.isEmpty() && trend.getLast().atMs > now.atMs) trend.removeLast();
+        while (!trend.isEmpty() && now.atMs - trend.getFirst().atMs > spanMs) trend.removeFirst();
         trend.add(now);
         return trend;
     }
@@ -107,7 +108,7 @@ final class Findings {
         Past first = trend(groups, it.group(), new Past(nowMs, it.lag(), it.leftMs()), GROUP_TREND_MS).getFirst();
         String nobody = it.hasMembers() ? "" : " The group has no active members.";
         long grown = it.lag() - first.amount;
-        boolean fallsBehind = open.contains(id(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER))
+        boolean fallsBehind = isOpen(WarningRule.GROUP_FALLS_BEHIND, it.group(), open)
                 ? it.behindMs() > LATE_MS / 2 && grown >= 0
                 : it.behindMs() > LATE_MS && grown > 0;
         if (fallsBehind) {
@@ -120,7 +121,7 @@ final class Findings {
         // With a short retention, even a consumer that keeps up has little time left. So its lag must also exceed half
         // of the retention.
         long nearMs = Math.min(LOSS_MS, it.behindMs());
-        boolean isOvertaken = open.contains(id(WarningRule.RETENTION_OVERTAKES, it.group(), Warning.CLUSTER))
+        boolean isOvertaken = isOpen(WarningRule.RETENTION_OVERTAKES, it.group(), open)
                 ? it.leftMs() < 2 * nearMs
                 : it.leftMs() < nearMs && (first.leftMs < 0 || it.leftMs() <= first.leftMs);
         if (it.leftMs() >= 0 && isOvertaken) {
@@ -129,6 +130,10 @@ final class Findings {
                     "Retention may delete records that the group has not consumed "
                     + (it.leftMs() == 0 ? "at any moment." : "in " + span(it.leftMs()) + ".") + nobody));
         }
+    }
+
+    private static boolean isOpen(WarningRule rule, String group, Set<String> open) {
+        return !open.isEmpty() && open.contains(id(rule, group, Warning.CLUSTER));
     }
 
     private void disk(DiskRoom it, long nowMs, Set<String> open, List<Warning> to, Set<String> unmeasured) {

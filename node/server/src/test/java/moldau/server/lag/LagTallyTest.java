@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ class LagTallyTest {
                         it.partition(), it.offset(), it.next(), it.end(), it.records(), 0, 7_000, -1))));
         var bytes = new ByteArrayOutputStream();
         var page = new Exposition(bytes, new Recent(), 0);
-        new GroupLagMetrics(() -> lags, page).write(1_500);
+        new GroupLagMetrics(() -> List.copyOf(lags.values()), page).write(1_500);
         page.flush();
         return bytes.toString(StandardCharsets.UTF_8).lines().filter(each -> !each.startsWith("#"))
                 .map(each -> each.replaceAll("kafka_consumergroup_|\\w+=|\"", "")).toList();
@@ -66,6 +67,19 @@ class LagTallyTest {
     }
 
     @Test
+    void aScrapeGoesOnByNameWhenTheResultIsReplaced() throws IOException {
+        var results = new ArrayDeque<>(List.of("", "b c", "a b c d", "d e", "a b e"));
+        var bytes = new ByteArrayOutputStream();
+        var page = new Exposition(bytes, new Recent(), 0);
+        new GroupLagMetrics(() -> results.isEmpty() ? List.of() : Stream.of(results.remove().split(" "))
+                .map(each -> new GroupLag(each, 0, true, List.of())).toList(), page).write(0);
+        page.flush();
+
+        assertEquals(List.of("b", "c", "d", "e"), bytes.toString(StandardCharsets.UTF_8).lines()
+                .filter(each -> each.contains("members{")).map(each -> each.split("\"")[1]).toList());
+    }
+
+    @Test
     void onlyTheMemoryTakesPartitionsFromAGroupWithMembers() throws IOException {
         assertTrue(series(new LagTally.Limits(0, 2), group("g", 1, 0, 4, 2)).contains("moldau_lag_summed_groups 0"));
         assertTrue(series(new LagTally.Limits(0, 1), group("g", 1, 0, 4, 2)).contains("moldau_lag_summed_groups 1"));
@@ -78,7 +92,8 @@ class LagTallyTest {
         GroupLag lag = new LagTally(new LagTally.Limits(99, 99), starts, ends, MemberFetches.NONE)
                 .ofConsumers(group("g", 1, 0, Long.MAX_VALUE), List.of(member));
 
-        assertEquals(List.of(0L, -1L), lag.partitions().map(PartitionLag::records).toList());
+        assertEquals(List.of(0L, -1L),
+                lag.topics().getFirst().partitions().stream().map(PartitionLag::records).toList());
     }
 
     @Test
