@@ -1,8 +1,5 @@
 package moldau.trials.past;
 
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -106,13 +103,14 @@ public final class ClusterPast {
     }
 
     /// Writes the real directories that a node's settings name. Its voters are those of `controller.quorum.voters`.
-    public void writeTo(NodeSettings node, String clusterId) throws IOException {
+    /// They are made on a simulated disk and copied, which saves an fsync for each small file.
+    public void writeTo(World real, NodeSettings node, String clusterId) {
         World world = new Universe(node.nodeId(), Weather.CALM).host("past").boot(1);
         List<LogDir> dirs = node.logDirs().stream().map(LogDir::new).toList();
         var metadataDir = new LogDir(node.metadataLogDir());
         write(world, dirs, metadataDir, wish(clusterId, node.nodeId(), node.isController(), Format.Quorum.None.FIXED));
         for (LogDir each : Stream.concat(dirs.stream(), Stream.of(metadataDir)).distinct().toList()) {
-            copy(world.disk(each), Path.ROOT, java.nio.file.Path.of(each.path()));
+            copy(world.disk(each), real.disk(each), Path.ROOT);
         }
     }
 
@@ -129,15 +127,14 @@ public final class ClusterPast {
         }
     }
 
-    private static void copy(Disk disk, Path from, java.nio.file.Path to) throws IOException {
-        if (disk.isDirectory(from)) {
-            Files.createDirectories(to);
-            for (Path each : disk.list(from)) copy(disk, each, to.resolve(each.name()));
-        } else {
-            ByteBuffer content = SmallFile.bytes(disk, from);
-            byte[] bytes = new byte[content.remaining()];
-            content.get(bytes);
-            Files.write(to, bytes);
+    private static void copy(Disk from, Disk to, Path path) {
+        if (from.isDirectory(path)) {
+            to.createDirectory(path);
+            for (Path each : from.list(path)) copy(from, to, each);
+            return;
+        }
+        try (Disk.File file = to.open(path, Disk.Mode.CREATE)) {
+            file.write(0, SmallFile.bytes(from, path));
         }
     }
 

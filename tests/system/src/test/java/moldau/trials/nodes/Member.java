@@ -152,8 +152,10 @@ public final class Member implements AutoCloseable {
     }
 
     /// Fills its directories in place of formatting them.
-    public void inherit(ClusterPast past) throws IOException {
-        past.writeTo(((NodeSettings.Read.Good) NodeSettings.read(settings)).node(), clusterId);
+    public void inherit(ClusterPast past) {
+        try (var world = new OsWorld(OsWorld.Options.standard())) {
+            past.writeTo(world, ((NodeSettings.Read.Good) NodeSettings.read(settings)).node(), clusterId);
+        }
     }
 
     /// Starts, and waits until it says that it has.

@@ -206,7 +206,7 @@ public final class Cluster implements AutoCloseable {
     /// Lets the cluster begin with a past. Call it before the first start.
     ///
     /// @param topics adds the test's own topics
-    public List<TopicPast> age(long seed, Function<ClusterPast, List<TopicPast>> topics) throws IOException {
+    public List<TopicPast> age(long seed, Function<ClusterPast, List<TopicPast>> topics) {
         var endpoints = new TreeMap<Integer, Endpoint>();
         for (Broker each : brokers) endpoints.put(each.id(), new Endpoint("127.0.0.1", each.ports().known()));
         int inSyncMin = Integer.parseInt(plan.settings().getOrDefault("min.insync.replicas", "1"));
