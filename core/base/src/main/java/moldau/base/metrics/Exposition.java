@@ -99,7 +99,8 @@ public final class Exposition {
         if (out.length() >= PIECE_CHARS) flush();
     }
 
-    private void begin(Metric metric) throws IOException {
+    /// Declares a metric, whether or not values follow.
+    public void begin(Metric metric) throws IOException {
         if (metric == current) return;
         current = metric;
         currentName = name(metric);

@@ -68,12 +68,12 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
         to.sample(AGE, ageMs / 1e3);
         writeGaps();
         eachGroup((group, it) -> to.sample(MEMBERS, it.members(), GROUP, group));
-        eachTopic((group, it) -> ofTopic(OFFSET_SUM, group, it, it.offsetSum()));
-        eachTopic((group, it) -> ofTopic(LAG_SUM, group, it, it.records()));
-        eachTopic((group, it) -> ofPartitions(OFFSET, group, it, PartitionLag::offset));
-        eachTopic((group, it) -> ofPartitions(LAG, group, it, PartitionLag::records));
-        eachTopic((group, it) -> ofTime(SECONDS, group, it, each -> each.behindMs() / 1e3));
-        eachTopic((group, it) -> ofTime(LEFT, group, it, each -> each.leftMs() / 1e3));
+        eachTopic(OFFSET_SUM, (group, it) -> ofTopic(OFFSET_SUM, group, it, it.offsetSum()));
+        eachTopic(LAG_SUM, (group, it) -> ofTopic(LAG_SUM, group, it, it.records()));
+        eachTopic(OFFSET, (group, it) -> ofPartitions(OFFSET, group, it, PartitionLag::offset));
+        eachTopic(LAG, (group, it) -> ofPartitions(LAG, group, it, PartitionLag::records));
+        eachTopic(SECONDS, (group, it) -> ofTime(SECONDS, group, it, each -> each.behindMs() / 1e3));
+        eachTopic(LEFT, (group, it) -> ofTime(LEFT, group, it, each -> each.leftMs() / 1e3));
     }
 
     private void writeGaps() throws IOException {
@@ -92,8 +92,11 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
         while (cursor.next(latest.get()) instanceof GroupLag each) writer.write(each.group(), each);
     }
 
-    private void eachTopic(Writer<TopicLag> writer) throws IOException {
+    /// A group that was measured while it joined has no values until the next round. Its metrics are declared all the
+    /// same, so that the names on the page do not depend on the moment.
+    private void eachTopic(Metric metric, Writer<TopicLag> writer) throws IOException {
         eachGroup((group, it) -> {
+            to.begin(metric);
             for (TopicLag each : it.topics()) writer.write(group, each);
         });
     }
