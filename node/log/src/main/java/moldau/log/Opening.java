@@ -623,8 +623,26 @@ final class Opening {
         producersAsOf = start;
     }
 
+    /// A recovery begins with the snapshot at a segment's base. An inherited log may have none, and would then be read
+    /// from its start, where batches may be lost or compacted away by then.
+    private void snapshotAtActiveSegment() {
+        long base = segments.active().baseOffset;
+        if (segments.count() == 1 || snapshots.has(base) || log.losses().firstGap() != null) return;
+        var before = new Producers();
+        loadProducers(log, bench, before, base);
+        if (before.sorted().length == 0) return;
+        snapshots.write(disk, base, before);
+        if (!snapshots.has(base)) return;
+        try (Disk.File file = disk.open(snapshots.path(base), Disk.Mode.READ)) {
+            file.sync();
+        }
+        disk.syncDirectory(directory);
+    }
+
     private void openProducers() {
-        if (producersAsOf < 0) {
+        // A recovery may have read across a gap, whose batches a later snapshot still remembers.
+        if (producersAsOf < 0 || log.losses().firstGap() != null) {
+            if (!snapshots.has(endOffset)) snapshotAtActiveSegment();
             producers = new Producers();
             loadProducers(log, bench, producers, endOffset);
         }
