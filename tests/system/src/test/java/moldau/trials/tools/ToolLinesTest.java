@@ -160,8 +160,8 @@ class ToolLinesTest {
                 // How long a transaction has been open.
                 .replaceAll("(TIME +\t)\\d+ +", "$1N")
                 .replaceAll("(?m)^WARN.*", "WARN")
-                // What the nodes log, which are in this process.
-                .replaceAll("(?m)^\\[20\\d\\d-.*\\R", "")
+                // What the nodes log, which are in this process. A tool need not have ended its own line by then.
+                .replaceAll("\\[20\\d\\d-\\d\\d-\\d\\d [\\d:,]{12}] .*\\R", "")
                 .replaceAll("(Error at (offset )?\\d+, skipping\\.) .*", "$1 WHY")
                 .replaceAll("(Exception in thread \"main\" )?\\b(java|joptsimple|org\\.apache\\.kafka)[\\w.]+(Exception|Error): ", "");
     }
