@@ -123,6 +123,8 @@
     <moldau.sample>true</moldau.sample>
     <!-- A test that hangs fails, and the build goes on. -->
     <test.minutes>8</test.minutes>
+    <!-- .ci/coverage puts JaCoCo here. -->
+    <test.agent/>
     <surefire.args>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.args>
   </properties>
 
@@ -404,7 +406,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.args} -Dmoldau.sample=${moldau.sample}</argLine>
+            <argLine>${surefire.args} ${test.agent} -Dmoldau.sample=${moldau.sample}</argLine>
             <!-- No test, and no node that a test starts, may ask a cloud's real metadata service. -->
             <environmentVariables><AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED></environmentVariables>
             <properties>
