@@ -147,6 +147,11 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations: {summary: "The node does not measure consumer lag, so GroupBehind cannot fire. The node's log says why."}
+      - alert: LagUnknown
+        expr: moldau_lag_unknown_partitions > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "The consumer lag of some partitions stays unknown, so GroupBehind cannot see it. Run moldau groups, and then moldau group explain."}
       - alert: ClientTooOld
         expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="client-too-old"})
         for: 0m

@@ -74,6 +74,9 @@ final class AlertRules {
                     "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."),
             warning("LagNotMeasured", 2, "moldau_lag_age_seconds > 60",
                     "The node does not measure consumer lag, so GroupBehind cannot fire. The node's log says why."),
+            warning("LagUnknown", 15, "moldau_lag_unknown_partitions > 0",
+                    "The consumer lag of some partitions stays unknown, so GroupBehind cannot see it."
+                            + " Run moldau groups, and then moldau group explain."),
             warning("ClientTooOld", 0, warned("client-too-old"),
                     "A client is refused because its protocol is too old. Run moldau clients."),
             warning("TransactionHangs", 0, "kafka_server_replicamanager_partitionswithlatetransactionscount > 0",
