@@ -2,9 +2,7 @@ package moldau.log;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.Buffers;
 import moldau.base.Disk;
@@ -81,8 +79,7 @@ public final class Cleaning {
     private final long nowMs;
     private final long rewriteFrom;
     private final Supplier<List<AbortedTransaction>> abortsOnDisk;
-    private final Map<Long, Long> newestOffsets = new HashMap<>();
-    private final Map<Long, Short> markedEpochs = new HashMap<>();
+    private final FrozenProducers producers;
     private final Workbench bench;
     private final BatchScan scan;
     private final ByteBuffer out;
@@ -129,10 +126,7 @@ public final class Cleaning {
         this.cleaner = new BatchCleaner(nowMs, settings.compaction().deleteRetentionMs(), limits.unpackedBytesMax());
         long end = endOf(sources.indexOf(upTo - 1));
         this.abortsOnDisk = log.abortedTransactionsLater(sources.baseOffset(sources.indexOf(rewriteFrom)), end);
-        for (Producer producer : log.producers().all()) {
-            if (producer.hasBatches()) newestOffsets.put(producer.id, producer.lastOffset());
-            else markedEpochs.put(producer.id, producer.epoch);
-        }
+        this.producers = log.producers().freeze();
     }
 
     /// What the next cleaning begins with ([Log#cleanEnd]) once this one is ended.
@@ -456,10 +450,10 @@ public final class Cleaning {
 
     private boolean isNewestOfProducer(Batch batch) {
         if (!batch.hasProducerId()) return false;
-        Long newest = newestOffsets.get(batch.producerId());
-        if (newest != null) return newest == batch.lastOffset();
-        Short epoch = markedEpochs.get(batch.producerId());
-        return batch.isControl() && epoch != null && epoch == batch.producerEpoch();
+        Producer producer = producers.find(batch.producerId());
+        if (producer == null) return false;
+        if (producer.hasBatches()) return producer.lastOffset() == batch.lastOffset();
+        return batch.isControl() && producer.epoch == batch.producerEpoch();
     }
 
     private void append(ByteBuffer bytes) {

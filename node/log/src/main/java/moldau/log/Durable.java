@@ -123,7 +123,7 @@ final class Durable {
 
     boolean wantsFlush(long nowMs) {
         if (!log.tip.isSettled() || recoveryPoint < log.segments.active().baseOffset) return true;
-        if (log.tier().isStartUnflushed() || log.snapshots.owed() != null) return true;
+        if (log.tier().isStartUnflushed() || log.snapshots.awaitsFlush()) return true;
         boolean hasSegmentToLeave = log.settings().tiering().movesOut() && log.segments.count() > 1;
         if (hasSegmentToLeave && !isFlushed(log.segments.active().baseOffset)) return true;
         if (recoveryPoint >= log.endOffset()) return false;
@@ -135,10 +135,11 @@ final class Durable {
         boolean isBehind = log.epochs.isFileBehind(log.endOffset());
         boolean settled =
             recoveryPoint == log.endOffset() && !ownDirectory.is() && log.tip.isSettled();
-        if (settled && !isBehind && !log.tier().isStartUnflushed() && log.snapshots.owed() == null) return null;
+        if (settled && !isBehind && !log.tier().isStartUnflushed() && !log.snapshots.awaitsFlush()) return null;
         Flush flush = emptyFlush();
         flush.reuseDescriptor(log.segments.active());
         flush.owed = log.snapshots.owed();
+        flush.deferred = log.snapshots.deferredForFlush();
         if (log.tier().isStartUnflushed()) flush.tierStart = log.tier().deletedBefore;
         if (isBehind) flush.epochs = log.epochs.text();
         flush.epochsVersion = log.epochs.version();
@@ -167,7 +168,7 @@ final class Durable {
         flush.closes(active);
         // The next process may remove local segments of a tiered log, and their epochs are then only in this file.
         flush.syncsEpochs = !log.epochs.isFileStart() || log.settings().tiering().isOn();
-        if (!told) flush.snapshot = ProducerSnapshot.encode(producers.all());
+        if (!told) flush.snapshot = producers.all().freeze();
         if (!told) flush.snapshotPath = log.snapshots.path(end);
         return flush;
     }
@@ -189,6 +190,9 @@ final class Durable {
     long flushed(Flush flush, long nowMs) {
         if (flush.tierStart != TierStartFile.NONE) log.tier().startFlushed(flush.tierStart, flush.isTierStartStored);
         if (flush.isOwedStored) log.snapshots.paid(flush.owed);
+        if (flush.deferred != null && !log.snapshots.flushed(disk, flush.deferred, flush.isDeferredStored)) {
+            directoryChanged();
+        }
         if (flush.generation() != generation) return recoveryPoint;
         isFlushOwed = !flush.isComplete();
         if (isFlushOwed) return flush.upTo();

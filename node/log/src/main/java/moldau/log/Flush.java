@@ -51,11 +51,14 @@ public final class Flush {
     private boolean complete = true;
     /// The active segment of a log that is closed for good, or null.
     private Segment closing;
-    ByteBuffer snapshot;
+    FrozenProducers snapshot;
     Path snapshotPath;
     /// A snapshot of producers to be written, or null; and whether the disk had room for it.
     Snapshots.Owed owed;
     boolean isOwedStored;
+    /// The same for the large snapshot of a roll.
+    Snapshots.Owed deferred;
+    boolean isDeferredStored;
 
     Flush(Disk disk, Path directory, long upTo, int generation) {
         this.disk = disk;
@@ -85,7 +88,8 @@ public final class Flush {
 
     /// Whether this flush syncs one file, and writes, renames or deletes nothing.
     public boolean isOneSync() {
-        boolean writes = closing != null || epochs != null || owed != null || tierStart != TierStartFile.NONE;
+        boolean writes = closing != null || epochs != null || owed != null || deferred != null
+            || tierStart != TierStartFile.NONE;
         return files.size() == 1 && !writes && !syncsDirectory && !syncsParent && rollMarkers.isEmpty();
     }
 
@@ -131,7 +135,7 @@ public final class Flush {
         prepare();
         try {
             for (Path file : files) sync(file);
-            boolean renamed = epochs != null && syncsEpochs || isTierStartStored || isOwedStored;
+            boolean renamed = epochs != null && syncsEpochs || isTierStartStored || isOwedStored || isDeferredStored;
             if (syncsDirectory || renamed) disk.syncDirectory(directory);
             for (String each : rollMarkers) disk.delete(directory.child(each));
         } catch (DiskFault fault) {
@@ -145,7 +149,8 @@ public final class Flush {
         try {
             if (closing != null) close();
             if (tierStart != TierStartFile.NONE) isTierStartStored = TierStartFile.write(disk, directory, tierStart);
-            if (owed != null) writeOwed();
+            if (owed != null) isOwedStored = write(owed);
+            if (deferred != null) isDeferredStored = write(deferred);
             if (epochs != null) writeEpochs();
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
@@ -168,10 +173,12 @@ public final class Flush {
         }
     }
 
-    private void writeOwed() {
-        Path path = SegmentFiles.path(directory, owed.offset(), ProducerSnapshot.SUFFIX);
-        isOwedStored = Snapshots.write(disk, path, owed.state().duplicate());
-        if (isOwedStored) files.add(path);
+    /// @return false if the disk is full
+    private boolean write(Snapshots.Owed due) {
+        Path path = SegmentFiles.path(directory, due.offset(), ProducerSnapshot.SUFFIX);
+        boolean isStored = Snapshots.write(disk, path, due.state());
+        if (isStored) files.add(path);
+        return isStored;
     }
 
     private void writeEpochs() {

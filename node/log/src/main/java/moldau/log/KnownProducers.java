@@ -120,9 +120,10 @@ final class KnownProducers {
         return expiredMs;
     }
 
-    void expire(long nowMs, long expirationMs) {
+    /// As [Log#expireProducers].
+    boolean expire(long nowMs, long expirationMs) {
         expiredMs = nowMs - expirationMs;
-        if (producers != null) producers.expire(nowMs, expirationMs);
+        return producers == null || producers.expire(nowMs, expirationMs);
     }
 
     /// How many are known.

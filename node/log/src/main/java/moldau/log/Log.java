@@ -34,6 +34,9 @@ import moldau.wire.Uuid;
 /// is to be taken offline and the log dropped without `close`. After such a fault in an append, a write
 /// or a roll, these methods, truncation and `close` throw it again.
 public final class Log {
+    /// An offset index lacks entries if it passes over so many bytes more than the settings explain.
+    public static final int UNINDEXED_BYTES_MAX = 4 << 20;
+
     private final Disk disk;
     private final TopicPartition partition;
     private Path directory;
@@ -253,8 +256,10 @@ public final class Log {
     }
 
     /// Forgets producers that wrote nothing for `expirationMs`.
-    public void expireProducers(long nowMs, long expirationMs) {
-        producers.expire(nowMs, expirationMs);
+    ///
+    /// @return false if they are more than one turn of an event loop can afford; the next call goes on with the rest
+    public boolean expireProducers(long nowMs, long expirationMs) {
+        return producers.expire(nowMs, expirationMs);
     }
 
     KnownProducers knownProducers() {
@@ -334,6 +339,12 @@ public final class Log {
     /// The bytes that a [#read] would touch, found without touching them; null if it would begin in the `newestBytes`.
     public Disk.Slice vicinity(long offset, int maxBytes, int newestBytes) {
         return reader.vicinity(offset, maxBytes, newestBytes);
+    }
+
+    /// What has to be read so that a [#read] finds `offset` without a long walk; null if nothing. It is null whenever
+    /// the [#vicinity] has less than [#UNINDEXED_BYTES_MAX].
+    public LogRead indexRead(long offset) {
+        return IndexRepair.around(this, offset);
     }
 
     /// Whether a [#read] for a client can be afforded now: its slice keeps a file open until it is sent.

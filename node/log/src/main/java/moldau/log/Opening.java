@@ -37,7 +37,6 @@ import moldau.wire.batch.Batch;
 final class Opening {
     static final int FILES_MAX = 16;
 
-    private static final int UNINDEXED_BYTES_MAX = 4 << 20;
     private static final String ASIDE = ".log.cut";
     private static final int ASIDE_PIECE_BYTES = 1 << 20;
 
@@ -304,7 +303,7 @@ final class Opening {
 
     /// Every fetch would scan such a segment from its start, on the event loop.
     private boolean hasEmptiedIndex(Segment segment) {
-        return segment.size(bench) - UNINDEXED_BYTES_MAX > settings.indexIntervalBytes()
+        return segment.size(bench) - Log.UNINDEXED_BYTES_MAX > settings.indexIntervalBytes()
             && segment.index.entries.count(bench) == 0;
     }
 

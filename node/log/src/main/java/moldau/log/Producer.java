@@ -23,6 +23,9 @@ final class Producer {
     /// The gather in which it was changed last, see [Producers].
     @NotReplayed("It serves only to undo a write.")
     long changedIn = NONE;
+    /// How often the log's producers had been frozen when this object was made. After one more time it must not change.
+    @NotReplayed("It says only who shares the object.")
+    int freezes;
 
     @NotReplayed("Earlier batches without a sequence are not stored.")
     private int count;
@@ -126,6 +129,12 @@ final class Producer {
 
     private int slot(int i) {
         return (oldest + i) % BATCHES_MAX;
+    }
+
+    Producer copy() {
+        var copy = new Producer(id);
+        copy.copyFrom(this);
+        return copy;
     }
 
     void copyFrom(Producer other) {

@@ -2,10 +2,10 @@ package moldau.log;
 
 import java.nio.ByteBuffer;
 import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
 import java.util.zip.CRC32C;
 import moldau.base.Disk;
 import moldau.base.fault.Malformed;
-import moldau.wire.batch.Checksum;
 
 /// Producers of a log as of an offset (exclusive), `<offset>.snapshot`.
 ///
@@ -40,18 +40,46 @@ final class ProducerSnapshot {
 
     static ByteBuffer encode(Producers producers) {
         Producer[] sorted = producers.sorted();
-        int entries = 0;
-        for (Producer producer : sorted) entries += producer.earlierBatches().size() + 1;
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES);
-        bytes.putShort(VERSION).putInt(0).putInt(entries);
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries(sorted) * ENTRY_BYTES);
+        encode(sorted, (piece, at) -> bytes.put((int) at, piece, 0, piece.limit()));
+        return bytes;
+    }
+
+    /// As above, into a file, of which only a piece is in memory at a time.
+    static void write(FrozenProducers producers, Disk.File file) {
+        encode(producers.sorted(), (piece, at) -> file.write(at, piece));
+    }
+
+    /// @param out takes each piece with its position
+    private static void encode(Producer[] sorted, ObjLongConsumer<ByteBuffer> out) {
+        int entries = entries(sorted);
+        ByteBuffer piece = ByteBuffer.allocate(HEADER_BYTES + (int) Math.min(PIECE_BYTES, (long) entries * ENTRY_BYTES));
+        piece.putShort(VERSION).putInt(0).putInt(entries);
+        var crc = new CRC32C();
+        crc.update(piece.array(), AT_COUNT, Integer.BYTES);
+        long at = 0;
         for (Producer producer : sorted) {
-            for (Producer.Kept earlier : producer.earlierBatches()) encodeEntry(bytes, producer, earlier);
-            encodeEntry(bytes, producer, new Producer.Kept(producer.lastSequence(), producer.lastOffset(),
+            var earlier = producer.earlierBatches();
+            int bytes = (earlier.size() + 1) * ENTRY_BYTES;
+            if (piece.remaining() < bytes) {
+                out.accept(piece.flip(), at);
+                at += piece.limit();
+                piece.clear();
+            }
+            for (Producer.Kept each : earlier) encodeEntry(piece, producer, each);
+            encodeEntry(piece, producer, new Producer.Kept(producer.lastSequence(), producer.lastOffset(),
                 producer.lastOffsetDelta(), producer.lastTimestampMs));
+            crc.update(piece.array(), piece.position() - bytes, bytes);
         }
-        assert !bytes.hasRemaining();
-        int crc = (int) Checksum.crc32c(bytes, AT_COUNT, bytes.capacity() - AT_COUNT);
-        return bytes.putInt(AT_CRC, crc).flip();
+        if (at == 0) piece.putInt(AT_CRC, (int) crc.getValue());
+        out.accept(piece.flip(), at);
+        if (at > 0) out.accept(piece.clear().putInt((int) crc.getValue()).flip(), AT_CRC);
+    }
+
+    private static int entries(Producer[] producers) {
+        int entries = 0;
+        for (Producer producer : producers) entries += producer.earlierBatches().size() + 1;
+        return entries;
     }
 
     /// Apache Kafka skips expired entries as it reads. No entry has a later timestamp than the last one of its

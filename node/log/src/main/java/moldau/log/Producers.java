@@ -3,6 +3,7 @@ package moldau.log;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import moldau.base.NotReplayed;
 import moldau.base.Replayed;
@@ -27,11 +28,18 @@ public final class Producers {
     private static final int REPLAYED_FEW = 256;
     /// The producers of a replay's latest batches may be about to retry them, however old their timestamps are.
     private static final int REPLAYED_RECENT_BATCHES = 128;
+    /// One turn of an event loop looks at this many slots for expired producers.
+    private static final int EXPIRY_SLOTS = 16_384;
 
     /// Open addressing, linear probing; a power of two, at most half full.
     @NotReplayed("Their order depends on who came and went.")
     private Producer[] slots = new Producer[SLOTS_MIN];
     private int count;
+    @NotReplayed("It says only who shares the producers.")
+    private int freezes;
+    /// The slot at which an unfinished expiry goes on.
+    @NotReplayed("It is a job's progress.")
+    private int expiryAt;
 
     @NotReplayed("It follows from the producers and the high watermark.")
     final Transactions transactions = new Transactions();
@@ -67,12 +75,32 @@ public final class Producers {
     }
 
     /// Forgets producers that wrote nothing for `expirationMs` and have no open transaction.
-    public void expire(long nowMs, long expirationMs) {
+    ///
+    /// @return false if there are too many for one call, and the next one goes on with the rest
+    public boolean expire(long nowMs, long expirationMs) {
         assert changes == 0 : changes;
-        for (Producer producer : all()) {
-            boolean idle = nowMs - producer.lastTimestampMs >= expirationMs;
+        for (int end = Math.min(slots.length, expiryAt + EXPIRY_SLOTS); expiryAt < end;) {
+            Producer producer = slots[expiryAt];
+            boolean idle = producer != null && nowMs - producer.lastTimestampMs >= expirationMs;
+            // A removal can move another producer into the same slot.
             if (idle && producer.transactionStart < 0) remove(producer.id);
+            else expiryAt++;
         }
+        if (expiryAt < slots.length) return false;
+        expiryAt = 0;
+        return true;
+    }
+
+    /// Captures them at the cost of copying one array.
+    FrozenProducers freeze() {
+        Producer[] frozen = slots.clone();
+        freezes++;
+        // The changes of this gather may still be taken back, in place.
+        for (int i = 0; i < changes; i++) {
+            frozen[place(frozen, changed[i].id)] = changed[i].copy();
+            changed[i].freezes = freezes;
+        }
+        return new FrozenProducers(frozen);
     }
 
     /// As [#keep], after a batch that was read from the log. A segment can be much older than the expiration, and
@@ -102,22 +130,19 @@ public final class Producers {
 
     /// Whether a transaction is open that was restored from remote storage, and that no coordinator will ever end.
     public boolean hasForeignTransactions() {
-        return Arrays.stream(all()).anyMatch(each -> each.coordinatorEpoch == FOREIGN_COORDINATOR);
+        return Arrays.stream(slots).anyMatch(each -> each != null && each.coordinatorEpoch == FOREIGN_COORDINATOR);
     }
 
     /// The timestamp of the latest record of the transaction that has been open longest; -1 if none is open.
     public long oldestTransactionTimestampMs() {
-        return Arrays.stream(slots).filter(each -> each != null && each.transactionStart >= 0)
-                .min(Comparator.comparingLong(each -> each.transactionStart)).map(each -> each.lastTimestampMs)
-                .orElse(-1L);
+        List<Producer> open = transactions.owners();
+        return open.isEmpty() ? -1 : open.getFirst().lastTimestampMs;
     }
 
     /// The ids of the producers whose open transaction has a record at or above `offset`.
     public Set<Long> withOpenRecordsFrom(long offset) {
         var ids = new HashSet<Long>();
-        for (Producer producer : slots) {
-            if (producer != null && producer.transactionStart >= 0 && !producer.isBelow(offset)) ids.add(producer.id);
-        }
+        for (Producer producer : transactions.owners()) if (!producer.isBelow(offset)) ids.add(producer.id);
         return ids;
     }
 
@@ -129,10 +154,18 @@ public final class Producers {
 
     /// Calls `each` for every producer known, by rising id, as DescribeProducers shows them.
     public void forEach(Each each) {
-        for (Producer p : sorted()) {
-            each.producer(new State(p.id, p.epoch, p.lastSequence(), p.lastTimestampMs,
-                p.coordinatorEpoch, p.transactionStart));
-        }
+        for (Producer producer : sorted()) each.producer(state(producer));
+    }
+
+    /// The producers that have a transaction open, by rising id.
+    public List<State> inTransaction() {
+        return transactions.owners().stream().map(Producers::state).sorted(Comparator.comparingLong(State::producerId))
+                .toList();
+    }
+
+    private static State state(Producer of) {
+        return new State(of.id, of.epoch, of.lastSequence(), of.lastTimestampMs, of.coordinatorEpoch,
+                of.transactionStart);
     }
 
     @FunctionalInterface
@@ -293,14 +326,16 @@ public final class Producers {
 
     /// What was gathered will not be written: the log ends at `endOffset`.
     void revert(long endOffset) {
+        List<Producer> perhapsOpen = transactions.owners();
         for (int i = changes - 1; i >= 0; i--) {
             if (wasNew[i]) remove(changed[i].id);
             else changed[i].copyFrom(saved[i]);
+            perhapsOpen.add(changed[i]);
         }
         keep();
         transactions.revert(endOffset);
-        for (Producer producer : slots) {
-            if (producer != null && producer.transactionStart >= 0) transactions.open(producer);
+        for (Producer producer : perhapsOpen) {
+            if (producer.transactionStart >= 0 && find(producer.id) == producer) transactions.open(producer);
         }
     }
 
@@ -308,6 +343,7 @@ public final class Producers {
         Producer producer = find(id);
         boolean isNew = producer == null;
         if (isNew) producer = known(id);
+        if (producer.freezes != freezes) producer = unshared(producer);
         if (producer.changedIn == gather) return producer;
         producer.changedIn = gather;
         if (changes == saved.length) {
@@ -326,13 +362,16 @@ public final class Producers {
         return producer;
     }
 
+    private Producer unshared(Producer shared) {
+        Producer copy = shared.copy();
+        copy.freezes = freezes;
+        put(copy);
+        if (copy.transactionStart >= 0) transactions.replace(shared, copy);
+        return copy;
+    }
+
     Producer find(long id) {
-        int at = slot(id);
-        while (slots[at] != null) {
-            if (slots[at].id == id) return slots[at];
-            at = at + 1 & slots.length - 1;
-        }
-        return null;
+        return slots[place(slots, id)];
     }
 
     /// The producer, made if it was not known.
@@ -341,15 +380,14 @@ public final class Producers {
         if (producer != null) return producer;
         if (2 * (count + 1) > slots.length) grow();
         producer = new Producer(id);
+        producer.freezes = freezes;
         put(producer);
         count++;
         return producer;
     }
 
     private void put(Producer producer) {
-        int at = slot(producer.id);
-        while (slots[at] != null) at = at + 1 & slots.length - 1;
-        slots[at] = producer;
+        slots[place(slots, producer.id)] = producer;
     }
 
     private void grow() {
@@ -361,8 +399,7 @@ public final class Producers {
     }
 
     private void remove(long id) {
-        int at = slot(id);
-        while (slots[at].id != id) at = at + 1 & slots.length - 1;
+        int at = place(slots, id);
         slots[at] = null;
         count--;
         // What probed past the hole moves back into it.
@@ -374,30 +411,16 @@ public final class Producers {
         }
     }
 
-    private int slot(long id) {
-        long mixed = id * 0x9E3779B97F4A7C15L;
-        return (int) (mixed >>> 40) & slots.length - 1;
+    /// The slot that holds the producer, or the empty one that it would get.
+    static int place(Producer[] slots, long id) {
+        int at = (int) (id * 0x9E3779B97F4A7C15L >>> 40) & slots.length - 1;
+        while (slots[at] != null && slots[at].id != id) at = at + 1 & slots.length - 1;
+        return at;
     }
 
     @Replayed
     Producer[] sorted() {
-        // A roll waits for this. Sorting the producers themselves would miss the CPU's cache at each comparison.
-        Producer[] sorted = all();
-        long[] ids = new long[count];
-        for (int i = 0; i < count; i++) ids[i] = sorted[i].id;
-        Arrays.sort(ids);
-        for (int i = 0; i < count; i++) sorted[i] = find(ids[i]);
-        return sorted;
-    }
-
-    /// In no particular order.
-    Producer[] all() {
-        Producer[] all = new Producer[count];
-        int at = 0;
-        for (Producer producer : slots) {
-            if (producer != null) all[at++] = producer;
-        }
-        return all;
+        return new FrozenProducers(slots).sorted();
     }
 
     void checkInvariants() {

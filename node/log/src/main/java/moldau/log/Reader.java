@@ -8,8 +8,6 @@ import moldau.base.fault.DiskFault;
 /// Finds bytes of a log by offset: the segment, the position through index and scan, the limits.
 final class Reader {
     private static final int MANY = 100;
-    /// An index that lacks entries must not make a whole segment the vicinity of an offset.
-    private static final int INDEX_GAP_BYTES_MAX = 4 << 20;
 
     private final Log log;
     private final Segments segments;
@@ -64,7 +62,8 @@ final class Reader {
         int from = known >= 0 ? known : Math.clamp(segment.index.positionAtOrBefore(log.bench(), offset), 0, end);
         if (from >= recent) return null;
         long batch = known >= 0 ? known : segment.index.positionAtOrAfter(log.bench(), offset, end);
-        long bytes = Math.clamp(batch - from, 0, INDEX_GAP_BYTES_MAX) + Math.max(maxBytes, BatchScan.LOOKUP_BYTES);
+        // An index that lacks entries must not make a whole segment the vicinity of an offset.
+        long bytes = Math.clamp(batch - from, 0, Log.UNINDEXED_BYTES_MAX) + Math.max(maxBytes, BatchScan.LOOKUP_BYTES);
         return log.bench().reading(segment.log).slice(from, (int) Math.min(bytes, end - from));
     }
 

@@ -123,9 +123,10 @@ public final class Retention {
         return Math.max(log.startOffset(), segments.first().baseOffset);
     }
 
-    /// @return null if `count` is 0
-    private Removal retireFirst(int count) {
-        if (count == 0) return null;
+    /// @return null if none has left
+    private Removal retireFirst(int due) {
+        int count = Math.min(due, segments.floor(log.snapshots.neededFrom()));
+        if (count <= 0) return null;
         List<Path> files = new ArrayList<>(4 * count);
         retireFirst(log, count, files);
         retired = count;

@@ -31,6 +31,8 @@ final class Segment {
     Seal seal;
     /// It is set before the files are renamed, so that a job off the event loop can tell why they are missing.
     volatile boolean isRetired;
+    /// An [IndexRepair] has done what it can.
+    boolean wasIndexRepaired;
 
     /// Bytes with what is gathered; UNKNOWN until asked.
     private int size;

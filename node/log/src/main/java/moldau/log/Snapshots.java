@@ -1,8 +1,8 @@
 package moldau.log;
 
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -12,15 +12,21 @@ import moldau.base.fault.Malformed;
 /// bases of live segments and the newest.
 ///
 /// They are written without sync. One at a segment's base is synced by the [Flush] that moves the
-/// recovery point past it; one that a crash tore fails its checksum and is dropped.
+/// recovery point past it; one that a crash tore fails its checksum and is dropped. A large one is also written by
+/// that flush, because the event loop cannot wait for it.
 final class Snapshots {
+    /// The most producers whose snapshot a roll writes itself.
+    static final int PRODUCERS_PER_TURN = 1_024;
+
     private Path directory;
     private final TreeSet<Long> offsets = new TreeSet<>();
     private Owed owed;
+    /// The large snapshot of the latest roll until a flush has tried to write it, and the one that a flush has taken.
+    private Owed deferred;
+    private Owed deferredInFlush;
 
-    /// A snapshot that a tiered log needs, and that the disk had no room for when it was due. The next [Flush] writes
-    /// and syncs it.
-    record Owed(long offset, ByteBuffer state) {}
+    /// A snapshot that the next [Flush] writes and syncs.
+    record Owed(long offset, FrozenProducers state) {}
 
     Snapshots(Path directory) {
         this.directory = directory;
@@ -55,17 +61,51 @@ final class Snapshots {
     /// Writes the state as of `offset`. A full disk is let pass: an older one and the log say the
     /// same.
     void write(Disk disk, long offset, Producers producers) {
-        if (write(disk, path(offset), ProducerSnapshot.encode(producers))) offsets.add(offset);
+        if (write(disk, path(offset), producers.freeze())) offsets.add(offset);
         else offsets.remove(offset);
     }
 
-    /// @return null if none is owed
+    /// As [#write], on the event loop. Of several rolls between two flushes, only the last gets a large snapshot.
+    void writeOrDefer(Disk disk, long offset, Producers producers) {
+        if (producers.count() <= PRODUCERS_PER_TURN) write(disk, offset, producers);
+        else if (!has(offset)) deferred = new Owed(offset, producers.freeze());
+    }
+
+    /// Whether a flush has one to write.
+    boolean awaitsFlush() {
+        return owed != null || deferred != null;
+    }
+
+    /// Until a deferred snapshot is written, a recovery needs the one before it, and the batches from this offset on.
+    long neededFrom() {
+        return deferred == null ? Long.MAX_VALUE : offsets.isEmpty() ? 0 : offsets.last();
+    }
+
+    /// @return null if none is deferred
+    Owed deferredForFlush() {
+        deferredInFlush = deferred;
+        return deferred;
+    }
+
+    /// A flush has written the deferred snapshot `tried`, or has found the disk full.
+    ///
+    /// @return false if the log has lost that offset meanwhile, so that the file had to be deleted again
+    boolean flushed(Disk disk, Owed tried, boolean isStored) {
+        boolean counts = tried == deferredInFlush;
+        if (tried == deferred) deferred = null;
+        if (counts) deferredInFlush = null;
+        if (isStored && counts) offsets.add(tried.offset);
+        else if (isStored) delete(disk, tried.offset);
+        return counts || !isStored;
+    }
+
+    /// The snapshot that a tiered log needs, and that the disk had no room for when it was due; null if there is none.
     Owed owed() {
         return owed;
     }
 
     void owe(long offset, Producers producers) {
-        owed = new Owed(offset, ProducerSnapshot.encode(producers));
+        owed = new Owed(offset, producers.freeze());
     }
 
     /// A flush has stored `stored`. It counts unless the log was cut below it meanwhile.
@@ -76,9 +116,9 @@ final class Snapshots {
     }
 
     /// @return false if the disk is full; no file is left then, because the next opening would count it as a snapshot
-    static boolean write(Disk disk, Path path, ByteBuffer bytes) {
+    static boolean write(Disk disk, Path path, FrozenProducers producers) {
         try (Disk.File file = disk.open(path, Disk.Mode.CREATE)) {
-            file.write(0, bytes);
+            ProducerSnapshot.write(producers, file);
             return true;
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
@@ -130,7 +170,7 @@ final class Snapshots {
 
     /// Deletes those above `offset`: they speak of what the log has no more.
     void truncateTo(Disk disk, long offset) {
-        if (owed != null && owed.offset > offset) owed = null;
+        cancel(each -> each > offset);
         while (!offsets.isEmpty() && offsets.last() > offset) delete(disk, offsets.last());
     }
 
@@ -152,7 +192,7 @@ final class Snapshots {
 
     /// Renames the one at `offset`, if any, to be deleted later.
     void retire(Disk disk, long offset, List<Path> into) {
-        if (owed != null && owed.offset == offset) owed = null;
+        cancel(each -> each == offset);
         if (!offsets.remove(offset) || !disk.exists(path(offset))) return;
         Path retired = SegmentFiles.path(directory, offset,
             ProducerSnapshot.SUFFIX + SegmentFiles.DELETED);
@@ -161,7 +201,13 @@ final class Snapshots {
     }
 
     void retireAll(Disk disk, List<Path> into) {
-        owed = null;
+        cancel(_ -> true);
         for (Long offset : List.copyOf(offsets)) retire(disk, offset, into);
+    }
+
+    private void cancel(LongPredicate isGone) {
+        if (owed != null && isGone.test(owed.offset)) owed = null;
+        if (deferred != null && isGone.test(deferred.offset)) deferred = null;
+        if (deferredInFlush != null && isGone.test(deferredInFlush.offset)) deferredInFlush = null;
     }
 }

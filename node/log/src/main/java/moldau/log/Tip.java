@@ -326,7 +326,7 @@ final class Tip {
         Workbench bench = log.bench();
         try {
             active.close(bench);
-            log.snapshots.write(bench.disk, baseOffset, log.producers());
+            log.snapshots.writeOrDefer(bench.disk, baseOffset, log.producers());
             log.durable().rolling(baseOffset);
             Segment next = new Segment(log.directory(), baseOffset, true, nowMs);
             next.create(bench);

@@ -1,6 +1,8 @@
 package moldau.log;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /// Transactions of one log that hold back the last stable offset: open ones, and ended ones whose
 /// marker is not yet below the high watermark. Sorted by first offset.
@@ -34,6 +36,17 @@ final class Transactions {
         ends[at] = OPEN;
         owners[at] = owner;
         count++;
+    }
+
+    /// The producers whose transactions are open, the oldest transaction first.
+    List<Producer> owners() {
+        var open = new ArrayList<Producer>();
+        for (int i = 0; i < count; i++) if (ends[i] == OPEN) open.add(owners[i]);
+        return open;
+    }
+
+    void replace(Producer owner, Producer copy) {
+        for (int i = 0; i < count; i++) if (owners[i] == owner) owners[i] = copy;
     }
 
     /// Ends the transaction that began at `start` with the marker at `end`.

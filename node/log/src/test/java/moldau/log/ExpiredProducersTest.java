@@ -58,6 +58,7 @@ final class ExpiredProducersTest {
         long end = log.endOffset();
         log.highWatermark(end);
         log.roll(TODAY);
+        Written.flush(log);
         log.raiseStart(end);
         log.removeOld(TODAY).run();
         Written.flush(log);

@@ -357,7 +357,7 @@ final class TieredLogTest extends TieredLogFixture {
     @Test
     void aSnapshotOfProducersBelowTheLogLeavesNoTransactionOpen() {
         append("k=1", Head.DEFAULT.withProducer(5, (short) 0, 0).withTransactional(true));
-        ByteBuffer whileOpen = ProducerSnapshot.encode(log.producers());
+        FrozenProducers whileOpen = log.producers().freeze();
         log.truncateFully(10, nowMs);
         Snapshots.write(disk, log.snapshots.path(1), whileOpen);
 

@@ -1,7 +1,6 @@
 package moldau.broker.api;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -98,11 +97,7 @@ final class RestoredBatches {
     }
 
     private static List<Producers.State> openTransactions(Partition partition) {
-        var open = new ArrayList<Producers.State>();
-        partition.log().producers().forEach(each -> {
-            if (each.transactionStart() >= 0) open.add(each);
-        });
-        return open;
+        return partition.log().producers().inTransaction();
     }
 
     private static void whenCommitted(Partition partition, long start, int aborted, Consumer<Restored> answer) {

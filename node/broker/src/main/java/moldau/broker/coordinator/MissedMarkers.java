@@ -1,6 +1,5 @@
 package moldau.broker.coordinator;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -110,10 +109,7 @@ public final class MissedMarkers implements Component {
     public void leads(Partition partition) {
         if (!partition.isLeader() || !KeptTopics.hasOutcomes(shard.image(), partition.topicId())) return;
         if (!shard.loadProducers(partition)) return;
-        var open = new ArrayList<Producers.State>();
-        partition.log().producers().forEach(each -> {
-            if (each.transactionStart() >= 0) open.add(each);
-        });
+        var open = partition.log().producers().inTransaction();
         try {
             boolean hasWritten = false;
             for (Producers.State each : open) hasWritten |= end(partition, each);

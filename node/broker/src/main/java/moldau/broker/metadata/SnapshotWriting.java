@@ -80,7 +80,7 @@ final class SnapshotWriting {
                         return;
                     }
                     try {
-                        frozen(id);
+                        frozen(id, broken);
                     } catch (DiskFault fault) {
                         broken.accept(fault);
                     }
@@ -100,7 +100,7 @@ final class SnapshotWriting {
         }
     }
 
-    private void frozen(OffsetAndEpoch id) {
+    private void frozen(OffsetAndEpoch id, Consumer<RuntimeException> broken) {
         shelf.add(id);
         world.witness().saw("snapshotFrozen", id, id.offset(), id.epoch());
         long wallMs = world.clock().wallMs();
@@ -108,7 +108,18 @@ final class SnapshotWriting {
         if (gone.isEmpty()) return;
         log.raiseStart(Math.min(shelf.oldest().offset(), log.highWatermark()));
         Removals.schedule(world, new Removal(disk, gone, 0));
-        Removal segments = log.removeOld(wallMs);
-        if (segments != null) Removals.schedule(world, segments);
+        removeSegments(broken);
+    }
+
+    /// Takes the segments below the log's start away, a few in each turn.
+    private void removeSegments(Consumer<RuntimeException> broken) {
+        try {
+            Removal segments = log.removeSomeOld(world.clock().wallMs(), end -> end).removal();
+            if (segments == null) return;
+            Removals.schedule(world, segments);
+            world.loops().controller().insist(() -> removeSegments(broken));
+        } catch (DiskFault fault) {
+            broken.accept(fault);
+        }
     }
 }

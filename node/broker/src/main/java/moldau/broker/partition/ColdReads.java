@@ -1,9 +1,13 @@
 package moldau.broker.partition;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import moldau.base.Disk;
+import moldau.log.Log;
+import moldau.log.LogRead;
 import moldau.wire.Uuid;
 
 /// Brings the records that a fetch wants into the page cache, off the event loop and one range at a time. Sending them
@@ -28,6 +32,7 @@ public final class ColdReads {
     /// The ranges that were just loaded. They are not checked again, because a file system with its own cache never
     /// reports them as cached.
     private final LinkedHashSet<Place> loaded = new LinkedHashSet<>();
+    private final Set<Partition> indexing = new HashSet<>();
     private long cachedInARow;
 
     private record Place(Uuid topicId, int partition, long offset) {
@@ -48,6 +53,7 @@ public final class ColdReads {
         if (!loading.isEmpty() && loading.containsKey(place)) return loading.get(place);
         Disk.Slice range = partition.log().vicinity(offset, Math.max(bytes, BYTES_MIN), NEWEST_BYTES);
         if (range == null) return 0;
+        if (range.bytes() >= Log.UNINDEXED_BYTES_MAX && awaitsIndex(partition, offset, range)) return BYTES_MIN;
         if (loaded.remove(place) || loading.size() >= LOADING_MAX || seemsCached(range)) {
             range.release();
             return 0;
@@ -62,6 +68,24 @@ public final class ColdReads {
         });
         loading.put(place, range.bytes());
         return range.bytes();
+    }
+
+    /// Has a damaged offset index repaired first. Releases `range`, unless it returns false.
+    private boolean awaitsIndex(Partition partition, long offset, Disk.Slice range) {
+        boolean isIndexed = false;
+        try {
+            LogRead read = partition.log().indexRead(offset);
+            isIndexed = read == null;
+            if (!isIndexed && indexing.add(partition)) {
+                shard.logReads().run(partition, read, () -> true, mayGoOn -> {
+                    indexing.remove(partition);
+                    if (mayGoOn) partition.news();
+                });
+            }
+            return !isIndexed;
+        } finally {
+            if (!isIndexed) range.release();
+        }
     }
 
     private boolean seemsCached(Disk.Slice range) {

@@ -21,10 +21,7 @@ public final class ForeignProducers {
     /// @return the producers whose transactions were aborted; null if the disk is full and it must be done again
     /// @throws moldau.base.fault.DiskFault if the disk has failed
     public static List<Producers.State> forget(Partition partition) {
-        var open = new ArrayList<Producers.State>();
-        partition.log().producers().forEach(each -> {
-            if (each.transactionStart() >= 0) open.add(each);
-        });
+        var open = partition.log().producers().inTransaction();
         long nowMs = partition.shard().wallMs();
         for (Producers.State each : open) {
             var abort = new EndMarker(false, Math.max(0, each.coordinatorEpoch()));

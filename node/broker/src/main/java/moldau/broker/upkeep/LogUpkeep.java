@@ -170,7 +170,7 @@ public final class LogUpkeep implements Component {
         walk(all, 0, each);
     }
 
-    private void walk(ArrayList<Partition> all, int from, Each each) {
+    private void walk(List<Partition> all, int from, Each each) {
         // The expiry of producers must not meet an append that could still be taken back.
         shard.writeGathered();
         int end = Math.min(all.size(), from + PARTITIONS_PER_TURN);
@@ -191,7 +191,15 @@ public final class LogUpkeep implements Component {
     }
 
     private void expireProducers() {
-        walk(partition -> partition.log().expireProducers(shard.wallMs(), pace.producerExpiration()));
+        walk(this::expireProducers);
+    }
+
+    /// Each slice of a partition with very many producers waits for a turn of its own.
+    private void expireProducers(Partition partition) {
+        if (partition.log().expireProducers(shard.wallMs(), pace.producerExpiration())) return;
+        shard.loop().insist(() -> {
+            if (!stopped) walk(List.of(partition), 0, this::expireProducers);
+        });
     }
 
     private void flushDue() {

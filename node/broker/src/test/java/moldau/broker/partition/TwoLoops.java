@@ -48,6 +48,7 @@ public class TwoLoops {
     private static final Uuid DIR_ID = new Uuid(1, 1);
     private static final long PATIENCE_NANOS = 10_000_000_000L;
 
+    public final Disk disk;
     public final Universe universe;
     public final SimHost host;
     public final SimWorld world;
@@ -64,7 +65,7 @@ public class TwoLoops {
         universe = new Universe(seed, weather);
         host = universe.host("broker");
         world = host.boot(2);
-        Disk disk = world.disk(DIR);
+        disk = world.disk(DIR);
         // What an earlier life left.
         disk.createDirectory(Path.ROOT);
         Log.create(disk, new TopicPartition("again", 0), BEFORE, LogSettings.DEFAULT, 1_000);

@@ -3,6 +3,8 @@ package moldau.broker.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
+import moldau.base.Disk;
 import moldau.base.Task;
 import moldau.base.sim.Weather;
 import moldau.broker.partition.Partition;
@@ -60,6 +62,45 @@ final class LargeLogTurnsTest {
         inTurn(() -> assigned.retention().add(partition));
 
         assertEquals(SEGMENTS, log.startOffset());
+    }
+
+    @Test
+    void aSegmentWithManyProducersIsClosed() {
+        fill(1, 1, false);
+        inTurn(() -> broker.universe.turnBudget().exempt(() -> {
+            var builder = new BatchBuilder();
+            for (int id = 100; id < 10_100; id++) {
+                builder.begin().append(1_000, null, new byte[1]);
+                partition.append(builder.build(Head.DEFAULT.withProducer(id, (short) 0, 0)), Origin.CLIENT);
+                shard.writeGathered();
+            }
+        }));
+
+        inTurn(() -> {
+            log.roll(shard.wallMs());
+            partition.syncing().now();
+        });
+
+        assertTrue(broker.disk.exists(log.directory().child("00000000000000010001.snapshot")));
+    }
+
+    @Test
+    void aFetchMeetsAZeroedIndex() {
+        fill(2_000, 6_000, false);
+        inTurn(() -> log.roll(shard.wallMs()));
+        try (Disk.File index = broker.disk.open(log.directory().child("0".repeat(20) + ".index"), Disk.Mode.WRITE)) {
+            index.write(0, ByteBuffer.allocate((int) index.size()));
+        }
+
+        inTurn(() -> assertTrue(shard.coldReads().load(partition, 1_900, 1) > 0));
+
+        var offset = ByteBuffer.allocate(Long.BYTES);
+        inTurn(() -> {
+            Disk.Slice batch = partition.read(1_900, 1, true, 2_000);
+            batch.file().read(batch.position(), offset);
+            batch.release();
+        });
+        assertEquals(1_900, offset.getLong(0));
     }
 
     @Test

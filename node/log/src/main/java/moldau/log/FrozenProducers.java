@@ -1,0 +1,26 @@
+package moldau.log;
+
+import java.util.Arrays;
+import java.util.Objects;
+
+/// The producers of a log as they were at one moment, for a job that runs off the event loop. The log shares them, and
+/// copies a producer before it changes it again.
+final class FrozenProducers {
+    private final Producer[] slots;
+
+    FrozenProducers(Producer[] slots) {
+        this.slots = slots;
+    }
+
+    /// @return null if it was not known
+    Producer find(long id) {
+        return slots[Producers.place(slots, id)];
+    }
+
+    /// By rising id.
+    Producer[] sorted() {
+        // Sorting the producers themselves would miss the CPU's cache at each comparison.
+        return Arrays.stream(slots).filter(Objects::nonNull).mapToLong(each -> each.id).sorted().mapToObj(this::find)
+                .toArray(Producer[]::new);
+    }
+}
