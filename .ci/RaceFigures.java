@@ -15,7 +15,9 @@ static final List<Headline> HEADLINES = List.of(
         new Headline("Node", "from an empty directory to the first record"),
         new Headline("Node", "idle memory"),
         new Headline("Broker, 1 event loop", "produce 1 KB records in batches of 16 KB"),
+        new Headline("Broker, 8 event loops", "produce 1 KB records in batches of 16 KB"),
         new Headline("Broker, 1 event loop", "producer to consumer, 1,000 records/s"),
+        new Headline("Broker, 8 event loops", "producer to consumer, 1,000 records/s"),
         new Headline("Streams", "count in windows"));
 static final String ORIGIN = "These tables were measured with ";
 

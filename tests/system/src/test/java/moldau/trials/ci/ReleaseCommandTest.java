@@ -89,6 +89,9 @@ class ReleaseCommandTest {
                 + "\n## Broker, 1 event loop\n\n" + head
                 + "| produce 1 KB records in batches of 16 KB | **0.50** | 2 | 4 | µs of CPU per record |\n"
                 + "| producer to consumer, 1,000 records/s | **2.00** | 6 (5 to 7) | 3 | ms, 99th percentile |\n"
+                + "\n## Broker, 8 event loops\n\n" + head
+                + "| produce 1 KB records in batches of 16 KB | **0.75** | 3 | 4 | µs of CPU per record |\n"
+                + "| producer to consumer, 1,000 records/s | **3.00** | 9 | 3 | ms, 99th percentile |\n"
                 + "\n## Streams\n\n" + head + "| count in windows | **0.10** | 1 | 10 | µs of CPU per record |\n";
         String write = "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 .ci/RaceFigures.java ../race.md"
                 + " docs/reference/benchmarks.md README.md";
@@ -98,8 +101,9 @@ class ReleaseCommandTest {
         String page = clone.read("docs/reference/benchmarks.md");
         assertTrue(page.contains("### Node\n\n" + node + "\n"), page);
         assertTrue(page.contains("Moldau 9.9 beside Apache Kafka 8.8, on 4 cores, Linux 6.1, Java 25."
-                + " An earlier run measured these: Broker, 8 event loops; Client; Queues;"), page);
-        assertTrue(clone.read("README.md").contains("99th percentile | 6 ms | 3 ms |\n"));
+                + " An earlier run measured these: Client; Queues;"), page);
+        assertTrue(clone.read("README.md").contains("99th percentile | 6 ms | 3 ms |\n"
+                + "| the same, with eight event loops | 9 ms | 3 ms |\n"));
 
         clone.write("../race.md", race.replace("100 | 400", "1 | 4") + "\n## Unknown\n\n" + head);
         clone.run(1, write);

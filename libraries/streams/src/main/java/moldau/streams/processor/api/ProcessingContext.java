@@ -19,7 +19,7 @@ public interface ProcessingContext {
 
     TaskId taskId();
 
-    /// Where the current record came from. It is empty in `init`. In a punctuator, and for what a punctuator forwards,
+    /// Where the current record came from. In `init`, in a punctuator, and for what a punctuator forwards,
     /// the topic is null, and the partition and offset are -1.
     Optional<RecordMetadata> recordMetadata();
 
