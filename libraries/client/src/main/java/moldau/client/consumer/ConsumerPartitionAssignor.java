@@ -38,7 +38,7 @@ public interface ConsumerPartitionAssignor {
 
     /// Creates and configures an instance of each named class.
     ///
-    /// @throws ConfigException if two assignors have the same name
+    /// @throws moldau.client.common.config.ConfigException if two assignors have the same name
     static List<ConsumerPartitionAssignor> getAssignorInstances(
             List<String> assignorClasses, Map<String, Object> configs) {
         var all = new ArrayList<ConsumerPartitionAssignor>();
