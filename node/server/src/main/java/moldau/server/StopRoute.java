@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import moldau.broker.Node;
 import moldau.broker.config.Configs;
 import moldau.broker.config.QuorumSettings;
+import moldau.client.net.Wait;
 import moldau.http.Call;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
@@ -20,7 +21,7 @@ import moldau.wire.message.DescribeQuorumResponse;
 /// has confirmed that this metadata is current. If it cannot find out, the answer is no.
 final class StopRoute {
     private static final long CONTROLLER_MS_MAX = 2_000;
-    private static final long METADATA_NANOS_MAX = 1_000_000_000L;
+    private static final long METADATA_MS_MAX = 1_000;
     private static final long PAUSE_MS = 10;
 
     private final Node node;
@@ -38,7 +39,7 @@ final class StopRoute {
     }
 
     /// @param withReasons whether the response may name topics
-    void answer(Call call, boolean withReasons) throws IOException, InterruptedException {
+    void answer(Call call, boolean withReasons) throws IOException {
         Verdict verdict = verdict();
         var lines = new ArrayList<>(List.of(verdict.obstacles.isEmpty() ? "may stop" : "may not stop"));
         if (withReasons) {
@@ -49,7 +50,7 @@ final class StopRoute {
         call.text(verdict.obstacles.isEmpty() ? 200 : 503, String.join("\n", lines) + "\n");
     }
 
-    private Verdict verdict() throws InterruptedException {
+    private Verdict verdict() {
         DescribeQuorumResponse.Partition quorum = quorum();
         if (quorum == null) return Verdict.unknown("no active controller responds, so the cluster's state is unknown");
         ClusterImage image = awaitApplied(quorum.highWatermark()) ? node.vitals().image() : null;
@@ -86,12 +87,7 @@ final class StopRoute {
         return latestRequest;
     }
 
-    private boolean awaitApplied(long end) throws InterruptedException {
-        long beganNanos = System.nanoTime();
-        while (node.appliedEnd() < end) {
-            if (System.nanoTime() - beganNanos > METADATA_NANOS_MAX) return false;
-            Thread.sleep(PAUSE_MS);
-        }
-        return true;
+    private boolean awaitApplied(long end) {
+        return Wait.inRealTime().upTo(METADATA_MS_MAX).every(PAUSE_MS).until(() -> node.appliedEnd() >= end);
     }
 }

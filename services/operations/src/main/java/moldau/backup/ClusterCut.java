@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.net.Wait;
 
 /// The offsets of groups and partitions at one moment, at which a backup ends.
 ///
@@ -45,7 +46,7 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
                     standing = CommitPause.Standing.UNSETTLED;
                 }
             }
-            admin.links().sleep(pauseMs);
+            Wait.on(admin.links()).pause(pauseMs);
         }
         List<GroupOffsets> all = sorted(shares, groups.committed());
         awaitTransactions(admin, partitions);
@@ -73,14 +74,14 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
     /// the output of all records that groups have committed.
     private static void awaitTransactions(Admin admin, Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
-        long deadlineMs = admin.links().nowMs() + TRANSACTIONS_WAIT_MS;
-        do {
+        Wait.on(admin.links()).upTo(TRANSACTIONS_WAIT_MS).until(() -> {
             var wanted = new TreeMap<TopicPartition, Long>();
             open.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
             admin.offsets(wanted, READ_COMMITTED).forEach((partition, stable) -> {
                 if (stable.offset() >= open.get(partition)) open.remove(partition);
             });
-        } while (!open.isEmpty() && admin.links().nowMs() < deadlineMs && admin.links().pause());
+            return open.isEmpty();
+        });
     }
 
     /// Says why a transaction may be split; empty if none is.

@@ -6,6 +6,7 @@ import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.WriteTxnMarkersRequest;
@@ -47,11 +48,10 @@ final class CommitPause implements AutoCloseable {
 
     /// Waits for the commits that are under way, for at most half of the pause.
     Standing begin() {
-        long deadlineMs = links.nowMs() + durationMs / 2;
+        Wait wait = Wait.on(links).upTo(durationMs / 2).every(LOOK_MS);
         while (true) {
             Standing standing = ask(durationMs);
-            if (standing != Standing.UNSETTLED || links.nowMs() >= deadlineMs) return standing;
-            links.sleep(LOOK_MS);
+            if (standing != Standing.UNSETTLED || !wait.again()) return standing;
         }
     }
 

@@ -19,6 +19,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -113,7 +114,7 @@ final class GroupInventory {
     /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker
     /// lists the groups of a partition that has no leader, or whose leader changes between two answers.
     List<ListGroupsResponse.Group> listGroups() {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
+        Wait wait = Wait.on(links).upTo(links.timeoutMs());
         while (true) {
             RuntimeException failure;
             try {
@@ -128,21 +129,14 @@ final class GroupInventory {
             } catch (Unreachable e) {
                 failure = e;
             }
-            if (links.nowMs() >= deadlineMs || !links.pause()) throw failure;
+            if (!wait.again()) throw failure;
         }
     }
 
     /// Lists the groups of the running coordinators, and retries while one is still loading.
     List<ListGroupsResponse.Group> listLoadedGroups() {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
-        while (true) {
-            try {
-                return admin.groups().list(List.of(), List.of());
-            } catch (Refused e) {
-                boolean mayPass = e.code() == Errors.COORDINATOR_LOAD_IN_PROGRESS;
-                if (!mayPass || links.nowMs() >= deadlineMs || !links.pause()) throw e;
-            }
-        }
+        return Wait.on(links).upTo(links.timeoutMs()).retry(() -> admin.groups().list(List.of(), List.of()),
+                e -> e instanceof Refused it && it.code() == Errors.COORDINATOR_LOAD_IN_PROGRESS);
     }
 
     /// @param broker -1 if the partition has no leader

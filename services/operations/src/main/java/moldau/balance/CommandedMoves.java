@@ -19,6 +19,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
@@ -103,7 +104,7 @@ public final class CommandedMoves {
     /// Surveys a second time, so that the planner knows how fast each partition grows.
     public void measureTraffic() {
         if (layout.partitions().stream().mapToLong(ClusterLayout.Partition::bytes).sum() < MEASURED_BYTES_LEAST) return;
-        pause(MEASURING_MS);
+        Wait.on(links).pause(MEASURING_MS);
         survey();
     }
 
@@ -132,16 +133,16 @@ public final class CommandedMoves {
 
     /// Waits a little, surveys the cluster, and starts the moves whose turn has come.
     public void advance() {
-        long deadlineMs = links.nowMs() + PATIENCE_MS;
+        Wait wait = Wait.on(links).upTo(PATIENCE_MS).every(PAUSE_MS_USUAL);
         // Poll often at first, because small moves finish quickly, and back off while none finishes.
-        pause(Math.max(2 * surveyMs, Math.clamp((links.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL)));
+        long pauseMs = Math.clamp((links.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL);
+        wait.pause(Math.max(2 * surveyMs, pauseMs));
         while (true) {
             try {
                 step();
                 return;
             } catch (Unreachable | Refused e) {
-                if (e instanceof Refused it && !Errors.retriable(it.code()) || links.nowMs() >= deadlineMs) throw e;
-                pause(PAUSE_MS_USUAL);
+                if (e instanceof Refused it && !Errors.retriable(it.code()) || !wait.again()) throw e;
             }
         }
     }
@@ -178,14 +179,6 @@ public final class CommandedMoves {
     /// The moves of the plan that the cluster has refused.
     public Map<TopicPartition, Refused> refused() {
         return refused;
-    }
-
-    public void pause(long ms) {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            throw Unreachable.interrupted();
-        }
     }
 
     /// Keeps the balancer from giving a broker replicas again.

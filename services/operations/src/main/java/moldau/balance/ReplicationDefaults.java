@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.message.MetadataResponse;
 
 /// A cluster's default replication settings. A cluster that began with one node raises the replication factor of new
@@ -57,12 +57,7 @@ public record ReplicationDefaults(boolean grows, int replicas, int inSync) {
 
     /// Like [#raiseInSync], but retries for a few seconds while the metadata catches up with finished moves.
     public static boolean raiseInSyncAfterMoves(Admin admin) {
-        Links links = admin.links();
-        long deadlineMs = links.nowMs() + METADATA_DELAY_MS_MAX;
-        while (!raiseInSync(admin)) {
-            if (links.nowMs() >= deadlineMs || !links.pause()) return false;
-        }
-        return true;
+        return Wait.on(admin.links()).upTo(METADATA_DELAY_MS_MAX).until(() -> raiseInSync(admin));
     }
 
     /// Raises `min.insync.replicas` of the cluster, if it has brokers enough and every partition has all its replicas.

@@ -21,7 +21,7 @@ import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -81,9 +81,10 @@ final class ReplayJournal {
         topic.flaw().ifPresent(doubts::add);
         readToEnd();
         hasLostEntries = admin.offsets(List.of(journal), Admin.EARLIEST).get(journal) > 0;
+        Wait wait = Wait.on(admin.links());
         for (String key : List.copyOf(claims.keySet())) {
             while (claims.containsKey(key) && System.currentTimeMillis() < claims.get(key).expiresMs) {
-                if (!admin.links().pause()) throw Unreachable.interrupted();
+                wait.pause();
                 readToEnd();
             }
             Claim abandoned = claims.remove(key);

@@ -6,6 +6,7 @@ import java.util.Map;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 
 /// Lists offsets for display. Partitions whose leader does not respond are left out, instead of delaying the result for
 /// a minute.
@@ -22,7 +23,7 @@ public final class LeaderOffsets {
         var found = new HashMap<TopicPartition, Long>();
         var left = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) left.put(each, which);
-        long deadlineMs = admin.links().nowMs() + RETRY_MS;
+        Wait wait = Wait.on(admin.links()).upTo(RETRY_MS);
         while (!left.isEmpty()) {
             try {
                 admin.offsetsAtOnce(left, (byte) 0).forEach((each, at) -> found.put(each, at.offset()));
@@ -31,8 +32,7 @@ public final class LeaderOffsets {
                 if (e.isInterruption()) throw e;
             }
             left.keySet().removeAll(found.keySet());
-            if (left.isEmpty() || admin.links().nowMs() >= deadlineMs) break;
-            if (!admin.links().pause()) throw Unreachable.interrupted();
+            if (left.isEmpty() || !wait.again()) break;
         }
         return found;
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -14,6 +13,8 @@ import moldau.base.Containment;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 import moldau.wire.Errors;
@@ -113,12 +114,10 @@ final class NoticeSender implements AutoCloseable {
         try {
             while (!isClosed) {
                 Payload payload = waiting.take();
-                for (long pauseMs = PAUSE_FIRST_MS; !isClosed && !isTaken(payload, pauseMs == PAUSE_FIRST_MS);
-                        pauseMs = Math.min(PAUSE_MAX_MS, 2 * pauseMs)) {
-                    Thread.sleep(Duration.ofMillis(pauseMs));
-                }
+                Wait wait = Wait.inRealTime().every(PAUSE_FIRST_MS).doublingTo(PAUSE_MAX_MS);
+                while (!isClosed && !isTaken(payload, wait.pauses() == 0)) wait.pause();
             }
-        } catch (InterruptedException _) {
+        } catch (InterruptedException | Unreachable _) {
             // The node stops.
         }
     }

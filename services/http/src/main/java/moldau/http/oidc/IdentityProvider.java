@@ -51,10 +51,12 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.base.fault.WebFault;
+import moldau.client.net.Wait;
 import moldau.wire.sasl.ProviderHttp;
 import moldau.wire.sasl.ProviderHttp.Retry;
 
@@ -159,7 +161,7 @@ public final class IdentityProvider {
     /// Logs in by the device flow (RFC 8628), and waits until the person has confirmed or the code has expired.
     ///
     /// @param prompt is given the page to open, and the code that the person must see or type there
-    public Grant logInByDevice(BiConsumer<URI, String> prompt) throws ProviderFailure, InterruptedException {
+    public Grant logInByDevice(BiConsumer<URI, String> prompt) throws ProviderFailure {
         List<CodeChallengeMethod> offered = endpoints().getCodeChallengeMethods();
         CodeVerifier verifier =
                 offered != null && offered.contains(CodeChallengeMethod.S256) ? new CodeVerifier() : null;
@@ -168,8 +170,8 @@ public final class IdentityProvider {
         URI page = started.getVerificationURIComplete();
         prompt.accept(page != null ? page : started.getVerificationURI(), started.getUserCode().getValue());
         long pauseSeconds = Math.max(1, started.getInterval());
-        for (long leftSeconds = started.getLifetime(); leftSeconds > 0; leftSeconds -= pauseSeconds) {
-            Thread.sleep(Duration.ofSeconds(pauseSeconds));
+        Wait wait = Wait.inRealTime().upTo(TimeUnit.SECONDS.toMillis(started.getLifetime()));
+        while (wait.every(TimeUnit.SECONDS.toMillis(pauseSeconds)).again()) {
             try {
                 return ask(new DeviceCodeGrant(started.getDeviceCode()), proof, Retry.NEVER);
             } catch (ProviderFailure e) {

@@ -19,8 +19,8 @@ import moldau.client.GroupDescription;
 import moldau.client.GroupDescription.Member;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.client.common.IsolationLevel;
+import moldau.client.net.Wait;
 import moldau.status.BlockingTransaction;
 import moldau.status.BrokerOffsets;
 import moldau.status.EachBroker;
@@ -65,8 +65,7 @@ public final class GroupSampler {
     /// Takes two samples, and so blocks for [#WINDOW_MS].
     public GroupExplanation explain(Admin admin) {
         GroupSample first = sample(admin);
-        long leftMs = first.atMs() + WINDOW_MS - admin.links().nowMs();
-        if (leftMs > 0 && !admin.links().sleep(leftMs)) throw Unreachable.interrupted();
+        Wait.on(admin.links()).pause(first.atMs() + WINDOW_MS - admin.links().nowMs());
         return GroupExplanation.of(first, sample(admin));
     }
 

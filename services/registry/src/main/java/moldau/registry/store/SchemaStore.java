@@ -3,13 +3,13 @@ package moldau.registry.store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
@@ -26,7 +26,6 @@ public final class SchemaStore {
     private static final Duration READ_PATIENCE = Duration.ofSeconds(2);
     /// How long writes are retried, which is enough for the failover after a leader's crash.
     private static final Duration WRITE_PATIENCE = Duration.ofSeconds(25);
-    private static final long PAUSE_MS = 50;
 
     /// @param place null while there is no topic
     /// @param end the offset up to which it was read
@@ -84,7 +83,7 @@ public final class SchemaStore {
                 beganNanos = System.nanoTime();
                 failure = null;
                 try {
-                    patiently(beganNanos + READ_PATIENCE.toNanos(), this::readOn);
+                    Wait.inRealTime().upTo(READ_PATIENCE.toMillis()).retry(this::readOn, SchemaStore::isTemporary);
                 } catch (RuntimeException e) {
                     failure = e;
                 }
@@ -141,12 +140,12 @@ public final class SchemaStore {
     /// @param decide may be called more than once
     /// @return the result of `decide`, once its records are committed
     public <T> T change(Function<Subjects, Ruling<T>> decide) {
-        long deadline = System.nanoTime() + WRITE_PATIENCE.toNanos();
+        Wait wait = Wait.inRealTime().upTo(WRITE_PATIENCE.toMillis());
         var attempts = new ArrayList<Attempt<T>>();
         Ruling<T> ruling;
         writing.lock();
         try {
-            ruling = patiently(deadline, () -> attempt(decide, attempts));
+            ruling = wait.retry(() -> attempt(decide, attempts), SchemaStore::isTemporary);
         } catch (RuntimeException e) {
             if (!attempts.isEmpty()) watcher.sent(attempts.getLast().ruling.records(), false);
             throw e;
@@ -198,19 +197,7 @@ public final class SchemaStore {
         return found.size() >= sent.size() && found.subList(0, sent.size()).equals(sent);
     }
 
-    private static <T> T patiently(long deadlineNanos, Supplier<T> attempt) {
-        while (true) {
-            try {
-                return attempt.get();
-            } catch (Refused | Unreachable e) {
-                boolean mayPass = !(e instanceof Refused refused) || Errors.retriable(refused.code());
-                if (!mayPass || System.nanoTime() - deadlineNanos > 0) throw e;
-            }
-            try {
-                TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-            } catch (InterruptedException e) {
-                throw Unreachable.interrupted();
-            }
-        }
+    private static boolean isTemporary(RuntimeException failure) {
+        return failure instanceof Unreachable || failure instanceof Refused it && Errors.retriable(it.code());
     }
 }

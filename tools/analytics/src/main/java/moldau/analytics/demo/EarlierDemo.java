@@ -2,9 +2,9 @@ package moldau.analytics.demo;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 import org.slf4j.Logger;
@@ -33,15 +33,16 @@ final class EarlierDemo {
     }
 
     private static void deleteGroup(Admin admin) {
-        for (int waited = 0; ; waited++) {
+        Wait wait = Wait.on(admin.links()).upTo(TimeUnit.SECONDS.toMillis(WAIT_SECONDS_MAX)).every(1_000);
+        while (true) {
             try {
                 admin.groups().delete(APPLICATION);
                 return;
             } catch (Refused e) {
                 if (e.code() == Errors.GROUP_ID_NOT_FOUND) return;
-                if (e.code() != Errors.NON_EMPTY_GROUP || waited == WAIT_SECONDS_MAX) throw e;
-                if (waited == 0) LOG.warn("Waiting for the demo of an earlier release to leave its group");
-                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+                if (e.code() != Errors.NON_EMPTY_GROUP || wait.isOver()) throw e;
+                if (wait.pauses() == 0) LOG.warn("Waiting for the demo of an earlier release to leave its group");
+                wait.pause();
             }
         }
     }

@@ -15,7 +15,6 @@ import moldau.analytics.service.AnalyticsService;
 import moldau.analytics.service.AnalyticsSettings;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
-import moldau.cli.local.LocalCluster;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -23,6 +22,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.net.Wait;
 
 /// `moldau analytics --site example.com` runs the service. With `--import`, it reads access logs and exits.
 public final class AnalyticsCommand {
@@ -109,12 +109,10 @@ public final class AnalyticsCommand {
                     + "<script>window.moldau ??= (...event) => (moldau.queue ??= []).push(event)</script>");
             terminal.out().println("               <script defer src=\"/stats/moldau.js\"></script>");
             terminal.out().flush();
-            while (!stopping.isAsked()) {
-                if (service.failure() != null) {
-                    throw Failure.of(Exit.FAILED, CODE, "counting has stopped: " + service.failure())
-                            .hint("one at a time", "a second process with the same --name replaces the first");
-                }
-                LocalCluster.pause();
+            Wait.inRealTime().until(() -> stopping.isAsked() || service.failure() != null);
+            if (!stopping.isAsked()) {
+                throw Failure.of(Exit.FAILED, CODE, "counting has stopped: " + service.failure())
+                        .hint("one at a time", "a second process with the same --name replaces the first");
             }
         }
         return Exit.OK;

@@ -3,13 +3,13 @@ package moldau.cli.apply;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import moldau.broker.api.StartupFile;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.store.SchemaStore;
@@ -49,8 +49,6 @@ public final class ApplyAtStart {
             Map<String, String> asNode = server.clientSettings();
             try (var clients = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
                 applyWithRetries(clients, brokers, state);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
             } catch (Failure e) {
                 LOG.error("Could not apply {}: {}; {}", file.name(), e.getMessage(), String.join("; ", e.hints()));
             } catch (RuntimeException e) {
@@ -66,32 +64,31 @@ public final class ApplyAtStart {
     ///
     /// @param brokers how many brokers to wait for. Without waiting, the first broker would get all partitions, and the
     ///     only replica of the schemas.
-    private void applyWithRetries(ClusterClients clients, int brokers, StartupFile state) throws InterruptedException {
+    private void applyWithRetries(ClusterClients clients, int brokers, StartupFile state) {
         var registry = new RegistryClient(new LocalRegistry(new SchemaStore(clients::admin)));
         var cluster = new TargetCluster(clients, registry, TargetCluster.once(LOG::warn));
         Links links = clients.admin().links();
-        long deadlineMs = links.nowMs() + BROKERS_WAIT.toMillis();
-        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, LONGEST_PAUSE_MS)) {
+        Wait forBrokers = Wait.on(links).upTo(BROKERS_WAIT.toMillis()).every(FIRST_PAUSE_MS);
+        Wait retries = Wait.on(links).every(FIRST_PAUSE_MS).doublingTo(LONGEST_PAUSE_MS);
+        while (true) {
             try {
                 // A supervisor may start the other brokers only when this one is ready.
-                if (pauseMs > FIRST_PAUSE_MS || links.brokers().size() < brokers) state.setBeingApplied(false);
-                awaitBrokers(links, brokers, deadlineMs);
+                if (retries.pauses() > 0 || links.brokers().size() < brokers) state.setBeingApplied(false);
+                awaitBrokers(links, brokers, forBrokers);
                 LOG.info("Applied {}: {}", file.name(), new ApplyRun(file, cluster, Set.of(), LOG::info).run());
                 return;
             } catch (RuntimeException e) {
                 if (!ClusterRefusals.isTemporary(e)) throw e;
                 LOG.warn("Cannot apply {} yet, and will try again: {}", file.name(), e.getMessage());
             }
-            Thread.sleep(pauseMs);
+            retries.pause();
         }
     }
 
-    private void awaitBrokers(Links links, int count, long deadlineMs) throws InterruptedException {
-        BooleanSupplier isWaiting = () -> links.nowMs() < deadlineMs && links.brokers().size() < count;
-        if (isWaiting.getAsBoolean()) {
-            LOG.info("Waiting up to {} s for {} brokers (offsets.topic.replication.factor) before applying {}",
-                    BROKERS_WAIT.toSeconds(), count, file.name());
-        }
-        while (isWaiting.getAsBoolean()) Thread.sleep(FIRST_PAUSE_MS);
+    private void awaitBrokers(Links links, int count, Wait wait) {
+        if (wait.isOver() || links.brokers().size() >= count) return;
+        LOG.info("Waiting up to {} s for {} brokers (offsets.topic.replication.factor) before applying {}",
+                BROKERS_WAIT.toSeconds(), count, file.name());
+        wait.until(() -> links.brokers().size() >= count);
     }
 }

@@ -11,6 +11,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 
@@ -67,7 +68,7 @@ final class ApplyRun {
     }
 
     private Validated validatedPlan() {
-        long deadlineMs = links.nowMs() + PROPAGATION_MS;
+        Wait wait = Wait.on(links).upTo(PROPAGATION_MS);
         while (true) {
             try {
                 PlanDraft draft = newDraft();
@@ -77,7 +78,7 @@ final class ApplyRun {
                 return new Validated(plan, Stream.concat(plan.stream().flatMap(each -> each.losses().stream()),
                         new DeadLetterCheck(draft).losses().stream()).toList());
             } catch (FileProblem e) {
-                if (!ClusterRefusals.isRace(e.getCause()) || !pause(deadlineMs)) throw e.failure(file.name());
+                if (!ClusterRefusals.isRace(e.getCause()) || !wait.again()) throw e.failure(file.name());
             }
         }
     }
@@ -120,20 +121,20 @@ final class ApplyRun {
 
     /// Retries the action while it is throttled. A file with many topics can exceed the controller mutation quota.
     private void withinQuota(Runnable action) {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
+        Wait wait = Wait.on(links).upTo(links.timeoutMs());
         while (true) {
             try {
                 action.run();
                 return;
             } catch (Refused e) {
-                if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED || !pause(deadlineMs)) throw e;
-                links.sleep(e.throttleTimeMs());
+                if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED || !wait.again()) throw e;
+                wait.pause(e.throttleTimeMs());
             }
         }
     }
 
     private void verify() {
-        long deadlineMs = links.nowMs() + PROPAGATION_MS;
+        Wait wait = Wait.on(links).upTo(PROPAGATION_MS);
         while (true) {
             Failure failure;
             try {
@@ -153,12 +154,8 @@ final class ApplyRun {
                 }
                 failure = unfinished(text).causedBy(e);
             }
-            if (!pause(deadlineMs)) throw failure;
+            if (!wait.again()) throw failure;
         }
-    }
-
-    private boolean pause(long deadlineMs) {
-        return links.nowMs() < deadlineMs && links.pause();
     }
 
     private static int size(List<PlannedChange> plan) {

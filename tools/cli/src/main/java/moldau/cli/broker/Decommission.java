@@ -23,6 +23,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TopicTrash;
+import moldau.client.net.Wait;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -221,8 +222,9 @@ final class Decommission {
     }
 
     private void awaitFencingIfSilent() {
-        for (int i = 0; i < FENCING_SECONDS_MAX && presence() == Presence.SILENT; i++) {
-            moves.pause(PAUSE_MS);
+        Wait wait = Wait.on(cluster.admin().links()).every(PAUSE_MS);
+        while (wait.pauses() < FENCING_SECONDS_MAX && presence() == Presence.SILENT) {
+            wait.pause();
             moves.survey();
         }
     }
@@ -269,7 +271,7 @@ final class Decommission {
                 if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
                 out.flush();
                 hasSaidWhy = true;
-                moves.pause(PAUSE_MS);
+                Wait.on(cluster.admin().links()).pause(PAUSE_MS);
             }
             moves.survey();
             if (isRemoval && moves.isRemovalCalledOff(broker)) {

@@ -135,7 +135,7 @@ public final class ClusterCommand {
         LocalNode node = node(given);
         ProcessHandle process = running(node);
         Launcher.kill(process);
-        while (process.isAlive()) LocalCluster.pause();
+        LocalCluster.newWait().until(() -> !process.isAlive());
         terminal.out().println("killed node " + node.id() + ", as kill -9 does; moldau cluster start " + node.id()
                 + " brings it back");
         return Exit.OK;

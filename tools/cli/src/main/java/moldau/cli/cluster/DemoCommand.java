@@ -70,7 +70,7 @@ public final class DemoCommand {
             }
             terminal.out().println("Ctrl-C closes it.");
             terminal.out().flush();
-            while (!stopping.isAsked()) LocalCluster.pause();
+            stopping.await();
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2021 NO_DEMO", e.getMessage());
         } finally {

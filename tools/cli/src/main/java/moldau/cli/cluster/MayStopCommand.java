@@ -14,6 +14,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.status.StopCheck;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -58,18 +59,10 @@ final class MayStopCommand {
     }
 
     private Verdict await(Terminal terminal, long waitMs) {
-        long beganMs = admin.links().nowMs();
+        Wait wait = Wait.on(admin.links()).upTo(waitMs).every(PAUSE_MS);
         Verdict verdict = verdict();
         if (waitMs > 0) verdict.obstacles.forEach(each -> terminal.err().println("% waiting: " + each));
-        while (!verdict.obstacles.isEmpty() && admin.links().nowMs() - beganMs < waitMs) {
-            try {
-                Thread.sleep(PAUSE_MS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                break;
-            }
-            verdict = verdict();
-        }
+        while (!verdict.obstacles.isEmpty() && wait.again()) verdict = verdict();
         return verdict;
     }
 

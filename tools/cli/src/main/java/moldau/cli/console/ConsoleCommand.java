@@ -1,10 +1,8 @@
 package moldau.cli.console;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.options.Arguments;
@@ -24,7 +22,6 @@ import moldau.registry.store.SubjectNames;
 /// `moldau console`: serves the web console for the command's cluster until it is stopped.
 public final class ConsoleCommand {
     private static final int PORT_MAX = 65_535;
-    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private ConsoleCommand() {}
 
@@ -58,7 +55,7 @@ public final class ConsoleCommand {
                 terminal.out().println((setup.mode() == Mode.READ_ONLY ? "It is read-only."
                         : "It acts with your permissions.") + " Ctrl-C stops it.");
                 terminal.out().flush();
-                while (!stopping.isAsked()) LockSupport.parkNanos(PAUSE.toNanos());
+                stopping.await();
             }
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2001 ADDRESS_IN_USE", e.getMessage()).hint("another port", "--port");

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.net.Wait;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Voter;
 import moldau.replication.raft.VoterSet;
@@ -102,12 +103,11 @@ public final class LocalCluster {
             ProcessHandle running = each.process();
             started.put(each.id(), running != null ? running : each.start().toHandle());
         }
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
+        Wait wait = newWait().upTo(TimeUnit.SECONDS.toMillis(START_SECONDS_MAX));
         for (LocalNode each : nodes) {
             while (!each.isReady()) {
                 boolean isDead = !started.get(each.id()).isAlive();
-                if (isDead || System.nanoTime() > deadlineNs) throw notStarted(each, isDead);
-                pause();
+                if (isDead || !wait.again()) throw notStarted(each, isDead);
             }
         }
     }
@@ -131,8 +131,8 @@ public final class LocalCluster {
             if (process != null) processes.put(each.id(), process);
         }
         processes.values().forEach(Launcher::stop);
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS_MAX);
-        while (processes.values().stream().anyMatch(ProcessHandle::isAlive) && System.nanoTime() < deadlineNs) pause();
+        newWait().upTo(TimeUnit.SECONDS.toMillis(STOP_SECONDS_MAX))
+                .until(() -> processes.values().stream().noneMatch(ProcessHandle::isAlive));
         var forced = new ArrayList<Integer>();
         processes.forEach((id, process) -> {
             if (!process.isAlive()) return;
@@ -142,11 +142,8 @@ public final class LocalCluster {
         return forced;
     }
 
-    public static void pause() {
-        try {
-            TimeUnit.MILLISECONDS.sleep(20);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("interrupted", e);
-        }
+    /// Begins a wait for a local process. Its pauses are short, because looking costs little.
+    public static Wait newWait() {
+        return Wait.inRealTime().every(20);
     }
 }

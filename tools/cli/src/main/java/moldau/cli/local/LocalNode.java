@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.net.Wait;
 
 /// One node of a local cluster: a folder with its settings, its data and what it printed.
 ///
@@ -53,12 +54,11 @@ public record LocalNode(int id, Path folder) {
 
     /// Returns the address of its web console; empty if it has none, or does not tell it in time.
     public String awaitConsole() {
-        long deadlineNs = System.nanoTime() + CONSOLE_PATIENCE.toNanos();
+        Wait wait = LocalCluster.newWait().upTo(CONSOLE_PATIENCE.toMillis());
         while (true) {
             String address = NodeFile.console(data().toString());
             if (address != null) return address;
-            if (process() == null || System.nanoTime() - deadlineNs > 0) return "";
-            LocalCluster.pause();
+            if (process() == null || !wait.again()) return "";
         }
     }
 

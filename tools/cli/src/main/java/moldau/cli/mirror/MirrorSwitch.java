@@ -12,6 +12,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.mirror.MirrorDefinition;
@@ -34,25 +35,24 @@ final class MirrorSwitch {
 
     /// Gives the leaders a moment to end their fetches. Those that do not answer are not waited for.
     static MirrorStatus awaitPause(Admin admin, String name) {
-        long deadlineMs = admin.links().nowMs() + PAUSE_MS_MAX;
+        Wait wait = Wait.on(admin.links()).upTo(PAUSE_MS_MAX).every(POLL_MS);
         while (true) {
             MirrorStatus status = MirrorCommand.status(admin, name);
             boolean isStill = !status.definition().phase().copies() && status.partitions().stream().noneMatch(each ->
                     each.state() == MirrorProgress.State.COPYING || each.state() == MirrorProgress.State.WAITING);
-            if (isStill || admin.links().nowMs() >= deadlineMs) return status;
-            admin.links().sleep(POLL_MS);
+            if (isStill || !wait.again()) return status;
         }
     }
 
     /// Waits until the mirror is promoted, and returns its status then.
     static MirrorStatus await(Terminal terminal, Admin admin, MirrorStatus before, long timeoutMs) {
         String name = before.definition().name();
-        long beganMs = admin.links().nowMs();
-        long reportedMs = beganMs;
+        Wait wait = Wait.on(admin.links()).upTo(timeoutMs).every(POLL_MS);
+        long reportedMs = 0;
         MirrorStatus last = before;
         MirrorStatus now = before;
         var topics = new TreeSet<>(before.topics());
-        for (; now.definition().phase() != MirrorPhase.PROMOTED; admin.links().sleep(POLL_MS)) {
+        for (; now.definition().phase() != MirrorPhase.PROMOTED; wait.pause()) {
             now = pollStatus(admin, now);
             topics.addAll(now.topics());
             MirrorDefinition mirror = now.definition();
@@ -64,11 +64,9 @@ final class MirrorSwitch {
                     && !mirror.phase().isOver()) {
                 throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the promotion was cancelled");
             }
-            if (admin.links().nowMs() - beganMs >= timeoutMs && mirror.phase() != MirrorPhase.PROMOTED) {
-                giveUp(admin, now);
-            }
-            if (admin.links().nowMs() - reportedMs < REPORT_MS || obstacles(now).isEmpty()) continue;
-            reportedMs = admin.links().nowMs();
+            if (wait.isOver() && mirror.phase() != MirrorPhase.PROMOTED) giveUp(admin, now);
+            if (wait.elapsedMs() - reportedMs < REPORT_MS || obstacles(now).isEmpty()) continue;
+            reportedMs = wait.elapsedMs();
             say(terminal, "waiting: " + obstacles(now));
         }
         printMissing(terminal, last);

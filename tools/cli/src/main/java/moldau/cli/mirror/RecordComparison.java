@@ -12,6 +12,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.StoredBatches;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.MetadataResponse;
@@ -93,9 +94,8 @@ final class RecordComparison {
                 // Retention has deleted what was about to be read, or a promotion has just changed the leader epoch.
                 boolean mayPass = e instanceof Refused it
                         && (it.code() == Errors.OFFSET_OUT_OF_RANGE || Errors.retriable(it.code()));
-                if (!mayPass || attempt == ATTEMPTS || !target.links().pause()) {
-                    return notCompared(partition, e);
-                }
+                if (!mayPass || attempt == ATTEMPTS) return notCompared(partition, e);
+                Wait.on(target.links()).pause();
             }
         }
     }

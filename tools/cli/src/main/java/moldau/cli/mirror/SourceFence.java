@@ -11,6 +11,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.mirror.TopicMirror;
@@ -47,10 +48,9 @@ final class SourceFence {
         for (String each : topics) {
             if (fenced.add(each)) source.alterConfigs(Admin.TOPIC, each, change(Admin.ConfigOp.SET, targetId));
         }
-        long deadlineMs = source.links().nowMs() + source.links().timeoutMs();
+        Wait wait = Wait.on(source.links()).upTo(source.links().timeoutMs());
         for (Endpoint broker : source.links().brokers()) {
-            while (!values(broker, topics).stream().allMatch(targetId::equals)) {
-                if (source.links().nowMs() < deadlineMs && source.links().pause()) continue;
+            if (!wait.until(() -> values(broker, topics).stream().allMatch(targetId::equals))) {
                 throw new Unreachable("the source's broker at " + broker + " has not heard of the fence");
             }
         }

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.net.StoredBatches;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
@@ -52,7 +53,8 @@ record SourceReadiness(Admin source, PlanFindings found) {
         Map<TopicPartition, Long> ends = source.offsets(partitions, Admin.LATEST);
         Map<TopicPartition, Long> open = stableEnds(partitions);
         open.entrySet().removeIf(each -> each.getValue() >= ends.get(each.getKey()));
-        if (open.isEmpty() || !source.links().sleep(TRANSACTIONS_MS)) return;
+        if (open.isEmpty()) return;
+        Wait.on(source.links()).pause(TRANSACTIONS_MS);
         open.entrySet().retainAll(stableEnds(open.keySet()).entrySet());
         open.forEach(this::report);
     }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.net.Wait;
 
 /// Gets the cluster id from the running controllers. The Helm chart cannot supply it: a random id would change with
 /// every `helm template`, and an id derived from the release name would be reused by every reinstallation.
@@ -23,11 +24,12 @@ record ClusterIds(List<String> others, UnaryOperator<String> ask) {
     ///
     /// @param ifNone the id for a cluster in which no controller has one yet; null to wait for one
     String await(String ifNone, PrintStream out) {
-        for (int round = 0; ; round++) {
+        Wait wait = Wait.inRealTime();
+        while (true) {
             Set<String> ids = Set.copyOf(reportedIds());
             if (ids.size() == 1) return ids.iterator().next();
             if (ids.isEmpty() && ifNone != null) return ifNone;
-            Founding.pause(round, ids.isEmpty() ? "the cluster's id from " + String.join(", ", others)
+            Founding.pause(wait, ids.isEmpty() ? "the cluster's id from " + String.join(", ", others)
                     : "which of the clusters " + ids + " this is; delete the volumes of the other one", out);
         }
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.net.Wait;
 
 /// Decides whether the first pod, with an empty volume, creates a cluster or returns to one. It creates one only after
 /// every other controller has said that it has no metadata. A silent controller may hold the cluster, so the pod waits.
@@ -30,7 +31,8 @@ final class Founding {
     /// @param allPods the DNS name of all pods, including those that are only brokers
     /// @throws Failure if only brokers still have metadata
     boolean isNewCluster(List<String> otherControllers, String allPods, PrintStream out) {
-        for (int round = 0; ; round++) {
+        Wait wait = Wait.inRealTime();
+        while (true) {
             var silent = new ArrayList<String>();
             for (String host : otherControllers) {
                 Metadata found = ask.apply(host);
@@ -38,7 +40,7 @@ final class Founding {
                 if (found == Metadata.UNKNOWN) silent.add(host);
             }
             if (silent.isEmpty()) break;
-            pause(round, "from " + String.join(", ", silent) + " whether the cluster exists", out);
+            pause(wait, "from " + String.join(", ", silent) + " whether the cluster exists", out);
         }
         for (String address : resolve.apply(allPods)) {
             if (ask.apply(address) != Metadata.SOME) continue;
@@ -51,16 +53,11 @@ final class Founding {
     }
 
     /// Sleeps between two polls of the other pods, and occasionally prints what this pod is waiting for.
-    static void pause(int round, String what, PrintStream out) {
-        if (round % ROUNDS_PER_MESSAGE == 0) {
+    static void pause(Wait wait, String what, PrintStream out) {
+        if (wait.pauses() % ROUNDS_PER_MESSAGE == 0) {
             out.println("the volume is empty; waiting to learn " + what);
             out.flush();
         }
-        try {
-            Thread.sleep(PAUSE_MS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while waiting for the other controllers", e);
-        }
+        wait.pause(PAUSE_MS);
     }
 }

@@ -10,7 +10,7 @@ import moldau.client.Admin;
 import moldau.client.Quorum;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.message.DescribeQuorumResponse;
 
 /// A controller that is to stop being a voter, for `moldau quorum leave` and `moldau broker remove`.
@@ -93,9 +93,8 @@ public final class VoterDeparture {
     }
 
     private static boolean comesBack(ClusterClients cluster, int node) {
-        Links links = cluster.admin().links();
-        long deadlineMs = links.nowMs() + COMEBACK_MS_MAX;
-        while (links.nowMs() < deadlineMs && links.pause()) {
+        Wait wait = Wait.on(cluster.admin().links()).upTo(COMEBACK_MS_MAX);
+        while (wait.again()) {
             try {
                 var voters = cluster.admin().quorum().describe().partition().currentVoters();
                 if (voters.stream().anyMatch(each -> each.replicaId() == node)) return true;

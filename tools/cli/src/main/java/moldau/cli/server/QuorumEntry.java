@@ -13,6 +13,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.net.Wait;
 import moldau.server.Server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +55,7 @@ final class QuorumEntry {
     private void joinWithRetries() {
         Map<String, String> asNode = server.clientSettings();
         try (var cluster = new ClusterClients(asNode.get("bootstrap.servers"), asNode)) {
+            Wait wait = Wait.inRealTime().every(PAUSE.toMillis());
             for (int tries = 1; ; tries++) {
                 try {
                     enter(cluster);
@@ -61,13 +63,11 @@ final class QuorumEntry {
                 } catch (Refused | Unreachable | Failure e) {
                     if (tries % TRIES_A_WARNING == 0) LOG.warn("This node is not a voter yet: {}", e.getMessage());
                 }
-                Thread.sleep(PAUSE);
+                wait.pause();
             }
         } catch (IOException e) {
             LOG.warn("This node is a voter, but will ask to become one at each start until {} is deleted: {}", marker,
                     e.toString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
+import moldau.client.net.Wait;
 import moldau.server.Server;
 import moldau.state.cluster.ClusterImage;
 
@@ -19,7 +20,7 @@ import moldau.state.cluster.ClusterImage;
 /// code first runs while writes are blocked, so its classes must be loaded and linked ahead of time.
 final class TrainingCluster implements AutoCloseable {
     private static final int NODES = 3;
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long TIMEOUT_MS = 60_000;
     private static final int PROBE_MS = 20;
     /// How long brokers need to start monitoring each other. Only then do they detect a crash immediately.
     private static final int WATCH_BEGINS_MS = 1_300;
@@ -96,11 +97,9 @@ final class TrainingCluster implements AutoCloseable {
                 .collect(Collectors.joining(","));
     }
 
-    private static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        for (long beganNanos = System.nanoTime(); !condition.getAsBoolean(); Thread.sleep(PROBE_MS)) {
-            if (System.nanoTime() - beganNanos > PATIENCE_NANOS) {
-                throw new IllegalStateException("the cluster did not " + what + " in time");
-            }
+    private static void await(String what, BooleanSupplier condition) {
+        if (!Wait.inRealTime().upTo(TIMEOUT_MS).every(PROBE_MS).until(condition)) {
+            throw new IllegalStateException("the cluster did not " + what + " in time");
         }
     }
 

@@ -14,6 +14,7 @@ import moldau.client.Unreachable;
 import moldau.client.WholeBatches;
 import moldau.client.engine.consumer.RecordTimes;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
@@ -131,15 +132,16 @@ public final class ClusterClients implements AutoCloseable {
 
     private void await(String name, long hearsayMsMax) {
         Links links = admin().links();
-        long beganMs = links.nowMs();
+        Wait wait = Wait.on(links);
         while (true) {
             MetadataResponse heard = links.metadata(List.of(name), true);
             short code = heard.topics().getFirst().errorCode();
             if (code == Errors.NONE || code == Errors.LEADER_NOT_AVAILABLE) return;
-            long tookMs = links.nowMs() - beganMs;
+            long tookMs = wait.elapsedMs();
             boolean comes = code == Errors.UNKNOWN_TOPIC_OR_PARTITION
                     && (tookMs < hearsayMsMax || tookMs < CREATION_MS_MAX && createsTopics(heard.brokers()));
-            if (!comes || !links.pause()) throw new Refused(code, "topic " + name, null);
+            if (!comes) throw new Refused(code, "topic " + name, null);
+            wait.pause();
         }
     }
 

@@ -5,6 +5,7 @@ import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.Wait;
 import moldau.wire.message.DescribeClusterRequest;
 
 /// Waits for a cluster that is still starting. Compose files and start scripts call Kafka's tools right after starting
@@ -20,8 +21,8 @@ record ClusterStart(PrintStream err, long msMax) {
     /// @throws Unreachable if none responds in time
     void await(Links links) {
         long waitMs = msMax < 0 ? links.timeoutMs() : msMax;
-        long beganMs = links.nowMs();
-        long deadlineMs = beganMs + Math.min(waitMs, Integer.MAX_VALUE);
+        Wait wait = Wait.on(links).upTo(waitMs);
+        long deadlineMs = links.nowMs() + Math.min(waitMs, Integer.MAX_VALUE);
         boolean isTold = false;
         Unreachable last = null;
         while (!links.bootstrap().isEmpty()) {
@@ -34,11 +35,11 @@ record ClusterStart(PrintStream err, long msMax) {
                     return;
                 } catch (Unreachable e) {
                     // If the deadline cut this request short, keep the previous error, which is more informative.
-                    if (last == null || links.nowMs() < deadlineMs) last = e;
+                    if (last == null || !wait.isOver()) last = e;
                 }
             }
-            if (links.nowMs() >= deadlineMs || !links.pause()) throw last;
-            if (isTold || links.nowMs() - beganMs < QUIET_MS) continue;
+            if (!wait.again()) throw last;
+            if (isTold || wait.elapsedMs() < QUIET_MS) continue;
             err.println("WARN " + last.getMessage() + "; trying for up to " + Math.ceilDiv(waitMs, 1_000) + " s");
             isTold = true;
         }

@@ -22,6 +22,7 @@ import moldau.client.Event;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.net.Wait;
 
 /// Lets an interrupted import resume without duplicates. A transaction would not do that, because most consumers read
 /// aborted records too, and because it may last only minutes.
@@ -155,20 +156,21 @@ final class ImportProgress {
     private Map<TopicPartition, Long> replicatedEnds(List<TopicPartition> partitions) {
         Admin admin = cluster.admin();
         Map<TopicPartition, Long> written = admin.logEnds(partitions);
-        long deadlineMs = admin.links().nowMs() + REPLICATION_WAIT_MS;
+        Wait wait = Wait.on(admin.links()).upTo(REPLICATION_WAIT_MS).every(POLL.toMillis());
         while (true) {
-            boolean isLastLook = admin.links().nowMs() >= deadlineMs;
+            boolean isLastLook = wait.isOver();
             Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
             TopicPartition behind =
                     partitions.stream().filter(each -> ends.get(each) < written.get(each)).findFirst().orElse(null);
             if (behind == null) return ends;
-            if (isLastLook || !admin.links().sleep(POLL.toMillis())) {
+            if (isLastLook) {
                 throw Failure.of(Exit.FAILED, "M-1020 NOT_ENOUGH_REPLICAS_AFTER_APPEND", behind + ": offsets "
                                 + ends.get(behind) + " to " + (written.get(behind) - 1) + " are written and not yet"
                                 + " replicated, and may be rows of the import that stopped")
                         .hint("to resume", "run the import again when enough replicas are in sync")
                         .hint("to see the replicas", "moldau topic describe " + topic);
             }
+            wait.pause();
         }
     }
 

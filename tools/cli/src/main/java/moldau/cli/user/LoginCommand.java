@@ -16,6 +16,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Unreachable;
 import moldau.http.oidc.IdentityProvider;
 import moldau.http.oidc.ProviderFailure;
 import moldau.http.oidc.ProviderTransport;
@@ -57,8 +58,7 @@ public final class LoginCommand {
                             + Printable.escape(code) + " there.")));
         } catch (ProviderFailure e) {
             throw Failure.of(e.isRefusal() ? Exit.DENIED : Exit.NOT_REACHABLE, "M-2190 LOGIN_FAILED", e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        } catch (Unreachable interrupted) {
             throw Failure.of(Exit.FAILED, "M-2190 LOGIN_FAILED", "the login was interrupted");
         }
         try {

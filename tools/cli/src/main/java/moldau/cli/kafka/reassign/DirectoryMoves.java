@@ -10,6 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 
 /// The part of `kafka-reassign-partitions.sh` that moves replicas between the directories of their
@@ -57,23 +58,14 @@ final class DirectoryMoves {
 
     private void begin(SortedMap<Replica, String> moves, long timeoutMs) {
         var pending = new TreeMap<>(moves);
-        long giveUpNanos = System.nanoTime() + timeoutMs * 1_000_000;
+        Wait wait = Wait.inRealTime().upTo(timeoutMs).every(RETRY_MS);
         while (true) {
             ask(pending);
             if (pending.isEmpty()) return;
-            if (System.nanoTime() >= giveUpNanos) {
+            if (!wait.again()) {
                 throw failed("Timed out before log directory move" + Reassignment.plural(pending.size())
                         + " could be started for: " + Reassignment.comma(pending.keySet()));
             }
-            pause();
-        }
-    }
-
-    private static void pause() {
-        try {
-            Thread.sleep(RETRY_MS);
-        } catch (InterruptedException e) {
-            throw failed("interrupted");
         }
     }
 
