@@ -19,8 +19,13 @@ public interface Web {
         }
     };
 
-    /// @param body to be posted; null for a GET
-    record Request(String url, Map<String, String> headers, byte[] body) {
+    /// @param body null if there is none
+    record Request(String method, String url, Map<String, String> headers, byte[] body) {
+        /// Creates a POST, or without a body a GET.
+        public Request(String url, Map<String, String> headers, byte[] body) {
+            this(body == null ? "GET" : "POST", url, headers, body);
+        }
+
         /// Returns only the URL, because the headers and the body may hold credentials.
         @Override
         public String toString() {
@@ -28,7 +33,7 @@ public interface Web {
         }
     }
 
-    /// @param location the absolute URL in the header `Location`; null if there is none
+    /// @param location the absolute URL of a redirect; null if there is none
     /// @param retryAfterMs what the header `Retry-After` asks for; 0 if nothing
     record Response(int status, byte[] body, String location, long retryAfterMs) {}
 
@@ -36,7 +41,26 @@ public interface Web {
     ///
     /// @param tls null for the JVM's truststore
     /// @param proxy null for the JVM's proxy settings
-    record Route(SSLSocketFactory tls, Endpoint proxy, int connectTimeoutMs, int readTimeoutMs) {}
+    /// @param isDirect whether even the JVM's proxy is bypassed
+    record Route(SSLSocketFactory tls, Endpoint proxy, boolean isDirect, int connectTimeoutMs, int readTimeoutMs) {
+        private static final int TIMEOUT_MS = 10_000;
+
+        /// With the JVM's truststore and proxy.
+        public static final Route DEFAULT = of(null, null);
+
+        public static Route of(SSLSocketFactory tls, Endpoint proxy) {
+            return new Route(tls, proxy, false, TIMEOUT_MS, TIMEOUT_MS);
+        }
+
+        /// Returns the route to a server on this machine or in this Kubernetes cluster, which no proxy could reach.
+        public Route direct() {
+            return new Route(tls, null, true, connectTimeoutMs, readTimeoutMs);
+        }
+
+        public Route withTimeouts(int connectMs, int readMs) {
+            return new Route(tls, proxy, isDirect, connectMs, readMs);
+        }
+    }
 
     /// Returns the response, whatever its status. Follows no redirect.
     ///

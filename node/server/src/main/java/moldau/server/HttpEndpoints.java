@@ -88,7 +88,7 @@ final class HttpEndpoints implements AutoCloseable {
     /// more exposed than an unauthenticated Kafka listener.
     private static void checkRegistry(NodeSettings node) {
         try {
-            NodeRegistry.foreign(node);
+            NodeRegistry.check(node);
         } catch (IllegalArgumentException e) {
             throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS,
                     BrokerSettings.MOLDAU_CONSOLE_REGISTRY_URL.key() + ": " + e.getMessage());

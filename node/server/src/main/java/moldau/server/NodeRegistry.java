@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import moldau.base.Web;
+import moldau.base.os.OsWeb;
 import moldau.base.settings.Secret;
 import moldau.broker.Node;
 import moldau.broker.api.SchemaIds;
@@ -26,6 +28,7 @@ final class NodeRegistry implements SchemaIds.Source {
     private final Node node;
     private final NodeConnection cluster;
     private final SchemaCache schemas;
+    private final Web.Route toOthers;
     /// Null until the first use.
     private volatile SchemaStore store;
     private LocalRegistry registry;
@@ -34,6 +37,7 @@ final class NodeRegistry implements SchemaIds.Source {
         this.schemas = schemas;
         this.node = node;
         this.cluster = cluster;
+        this.toOthers = route(node.settings());
     }
 
     private synchronized SchemaStore store() {
@@ -53,15 +57,24 @@ final class NodeRegistry implements SchemaIds.Source {
     /// one.
     CallerClients serve(CallerClients caller) {
         return caller.withSchemaCache(schemas)
-                .withRegistry(() -> foreign(node.settings()).orElseGet(() -> as(caller)));
+                .withRegistry(() -> foreign(node.settings(), toOthers).orElseGet(() -> as(caller)));
+    }
+
+    /// Validates the settings of external registries before the node starts.
+    ///
+    /// @throws IllegalArgumentException if the console's registry has no valid URL
+    static void check(NodeSettings node) {
+        foreign(node, route(node));
+    }
+
+    private static Web.Route route(NodeSettings node) {
+        return BrokerSettings.TO_REMOTE_REGISTRIES.read(node.settings(), OsWeb::file);
     }
 
     /// Returns the external registry that the settings name, if any.
-    ///
-    /// @throws IllegalArgumentException if the setting is not a valid URL
-    static Optional<Registry> foreign(NodeSettings node) {
+    private static Optional<Registry> foreign(NodeSettings node, Web.Route route) {
         return node.settings().find(BrokerSettings.MOLDAU_CONSOLE_REGISTRY_URL).map(Secret::reveal)
-                .filter(url -> !url.isBlank()).map(RemoteRegistry::new);
+                .filter(url -> !url.isBlank()).map(url -> new RemoteRegistry(url, route));
     }
 
     @Override
@@ -81,7 +94,7 @@ final class NodeRegistry implements SchemaIds.Source {
 
     /// Imports the schemas of the registry at `url`, for a mirror.
     CompletableFuture<?> importFrom(String url, Predicate<String> follows) {
-        return CompletableFuture.runAsync(() -> SchemaImport.run(new RemoteRegistry(url), store(), follows),
+        return CompletableFuture.runAsync(() -> SchemaImport.run(new RemoteRegistry(url, toOthers), store(), follows),
                 Thread.ofVirtual().name("registry")::start);
     }
 }

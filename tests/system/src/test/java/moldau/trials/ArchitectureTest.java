@@ -40,6 +40,10 @@ class ArchitectureTest {
             "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
             "moldau.replay..", "moldau.console..", "moldau.proxy..");
 
+    /// These classes sleep to keep a pace, as that of a screen or of a load. They neither retry nor have a timeout.
+    private static final Set<String> PACED = Set.of("AnalyticsDemo", "AuditLog", "CachedView", "ChartApi",
+            "ClusterStatus", "DemoRoutes", "KafkaProducerPerf", "PasswordCheck", "SharedStream", "Top", "Waiting");
+
     /// Module to the modules it may see.
     private static final Map<String, Set<String>> MAY_SEE = new TreeMap<>(Map.ofEntries(
             entry("base", Set.of()),
@@ -184,6 +188,32 @@ class ArchitectureTest {
                 .orShould().accessTargetWhere(accessTo("moldau.base.os.OsWorld$Options", "standard"))
                 .orShould().accessTargetWhere(accessTo("moldau.base.os.LibraryWorld", "reportFailuresTo"))
                 .because("a library, the embedded node included, is a guest in its process: use a LibraryWorld")
+                .check(classes);
+    }
+
+    /// Amazon's SDK makes the requests to an object store, and a benchmark's client is a part of what it measures.
+    @Test
+    void thereIsOneHttpClient() {
+        noClasses().that().resideOutsideOfPackages("moldau.s3..", "moldau.cli.race..")
+                .and().doNotHaveFullyQualifiedName("moldau.base.os.OsWeb")
+                .should().accessTargetWhere(accessTo("java.net.URL", "openConnection", "openStream", "getContent"))
+                .orShould().accessTargetWhere(accessTo("com.nimbusds.oauth2.sdk.http.HTTPRequest", "send"))
+                .orShould().dependOnClassesThat(resideInAnyPackage("java.net.http", "org.eclipse.jetty.client.."))
+                .because("a private CA, a proxy, timeouts and limits must hold for every request: use OsWeb")
+                .check(classes);
+    }
+
+    @Test
+    void commandsAndServicesWaitInOneWay() {
+        noClasses().that(SERVICES.or(resideInAnyPackage("moldau.cli..", "moldau.server..", "moldau.analytics..")))
+                .and().resideOutsideOfPackage("moldau.cli.race..")
+                .and().haveNameNotMatching(".*\\.(" + String.join("|", PACED) + ")")
+                .should().accessTargetWhere(accessTo("java.lang.Thread", "sleep"))
+                .orShould().accessTargetWhere(accessTo("java.util.concurrent.TimeUnit", "sleep"))
+                .orShould().accessTargetWhere(
+                        accessTo("java.util.concurrent.locks.LockSupport", "parkNanos", "parkUntil"))
+                .orShould().accessTargetWhere(accessTo("moldau.client.net.Links", "sleep", "pause", "pauseForNews"))
+                .because("timeouts, pauses and interrupts have one rule: use Wait")
                 .check(classes);
     }
 

@@ -2,7 +2,6 @@ package moldau.base.backport;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.net.http.HttpClient;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
 import java.util.concurrent.Callable;
@@ -10,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import javax.security.auth.Subject;
 
-/// The methods for addresses, authentication and HTTP that came with Java 18 to 22.
+/// The methods for addresses and authentication that came with Java 18 to 22.
 public final class NetworkMethods {
     private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
     private static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
@@ -38,16 +37,6 @@ public final class NetworkMethods {
             throw new CompletionException(e.getCause());
         } catch (RuntimeException e) {
             throw new CompletionException(e);
-        }
-    }
-
-    /// Before Java 21, a client cannot be stopped. Its daemon threads end when it is no longer referenced.
-    public static void shutdownNow(HttpClient client) {
-        if (Runtime.version().feature() < 21) return;
-        try {
-            HttpClient.class.getMethod("shutdownNow").invoke(client);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("The HTTP client could not be stopped", e);
         }
     }
 }

@@ -145,7 +145,7 @@ public class OsWorld implements World, AutoCloseable {
 
     @Override
     public Web web() {
-        return new OsWeb();
+        return OsWeb.WEB;
     }
 
     @Override

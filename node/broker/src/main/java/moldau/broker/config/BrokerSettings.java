@@ -273,6 +273,8 @@ public final class BrokerSettings {
     public static final Setting<Secret> MOLDAU_CONSOLE_REGISTRY_URL =
             TABLE.add(ofPassword("moldau.console.registry.url").internal()
                     .note("URL of another schema registry that the web console uses to decode records."));
+    public static final RouteSettings TO_REMOTE_REGISTRIES =
+            RouteSettings.addTo(TABLE, "moldau.remote.registry.", "other schema registries");
     public static final Setting<Integer> MOLDAU_LOOPS =
             TABLE.add(ofInt("moldau.loops").between(1, Loops.COUNT_MAX).internal()
                     .note("Number of event loops, the threads that serve connections and partitions."));
@@ -339,6 +341,7 @@ public final class BrokerSettings {
     public static final Setting<Secret> MOLDAU_WARNINGS_URL =
             TABLE.add(Setting.ofPassword("moldau.warnings.url").internal()
                     .note("A webhook to which the start and the end of each warning are posted as JSON."));
+    public static final RouteSettings TO_WEBHOOK = RouteSettings.addTo(TABLE, "moldau.warnings.", "the webhook");
     public static final Setting<String> MOLDAU_WARNINGS_TOPIC =
             TABLE.add(ofString("moldau.warnings.topic", "").internal()
                     .note("A topic to which the beginning and the end of each warning are written; empty for none."));

@@ -56,16 +56,7 @@ public final class OidcSettings {
     public static final Setting<String> PARAMETERS =
             TABLE.add(ofString(ProviderOptions.PARAMETERS, "").internal()
                     .note("Further parameters for the identity provider, as in `audience=kafka&organization=shop`."));
-    public static final Setting<String> PROXY =
-            TABLE.add(ofString(ProviderOptions.PROXY, "").internal()
-                    .note("The HTTP proxy for requests to identity providers, as `http://HOST:PORT`; empty for the "
-                            + "JVM's."));
-    public static final Setting<String> TRUSTSTORE_LOCATION =
-            TABLE.add(ofString("moldau.oidc.truststore.location", "").internal()
-                    .note("A PEM, JKS or PKCS12 file with the CAs of identity providers; empty for the JVM's."));
-    public static final Setting<Secret> TRUSTSTORE_PASSWORD =
-            TABLE.add(Setting.ofPassword("moldau.oidc.truststore.password").internal()
-                    .note("The password of that file, if it has one."));
+    private static final RouteSettings ROUTE = RouteSettings.addTo(TABLE, "moldau.oidc.", "identity providers");
 
     private OidcSettings() {}
 
@@ -73,11 +64,11 @@ public final class OidcSettings {
     /// [ProviderOptions].
     public static Map<String, String> providerOptions(Settings settings, Map<String, String> jaas) {
         var options = new HashMap<>(jaas);
-        options.putIfAbsent(ProviderOptions.PROXY, settings.get(PROXY));
+        options.putIfAbsent(ProviderOptions.PROXY, settings.get(ROUTE.proxy()));
         options.putIfAbsent(ProviderOptions.PARAMETERS, settings.get(PARAMETERS));
         if (jaas.keySet().stream().noneMatch(key -> key.startsWith("ssl.truststore."))) {
-            options.put(SecurityKeys.SSL_TRUSTSTORE_LOCATION, settings.get(TRUSTSTORE_LOCATION));
-            settings.find(TRUSTSTORE_PASSWORD)
+            options.put(SecurityKeys.SSL_TRUSTSTORE_LOCATION, settings.get(ROUTE.truststore()));
+            settings.find(ROUTE.password())
                     .ifPresent(it -> options.put(SecurityKeys.SSL_TRUSTSTORE_PASSWORD, it.reveal()));
         }
         return options;

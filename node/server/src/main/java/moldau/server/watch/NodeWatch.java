@@ -99,9 +99,10 @@ public final class NodeWatch implements AutoCloseable {
         });
         this.warningsGuard = new JobGuard("warnings", node.containment());
         this.historyGuard = new JobGuard("history", node.containment());
-        this.alertmanager = settings.isForAlertmanager() ? NoticeSender.to(settings.url(), node.containment()) : null;
+        this.alertmanager = settings.isForAlertmanager()
+                ? NoticeSender.to(settings.url(), settings.route(), node.containment()) : null;
         if (settings.url() != null && alertmanager == null) {
-            posts.add(NoticeSender.to(settings.url(), node.containment()));
+            posts.add(NoticeSender.to(settings.url(), settings.route(), node.containment()));
         }
         if (!settings.topic().isEmpty() && node.settings().isBroker()) {
             posts.add(NoticeSender.to(cluster, settings.topic(), node.containment()));

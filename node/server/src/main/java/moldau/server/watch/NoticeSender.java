@@ -1,15 +1,18 @@
 package moldau.server.watch;
 
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import moldau.base.Containment;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.os.OsWeb;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
@@ -27,7 +30,6 @@ final class NoticeSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NoticeSender.class);
     /// The queue's capacity. When it is full, the oldest notices are dropped.
     private static final int WAITING_MAX = 1_000;
-    private static final int TIMEOUT_MS = 10_000;
     private static final long PAUSE_FIRST_MS = 500;
     private static final long PAUSE_MAX_MS = 60_000;
 
@@ -53,36 +55,30 @@ final class NoticeSender implements AutoCloseable {
     }
 
     /// Only its host is ever logged: the rest may be a secret.
-    static NoticeSender to(URI url, Containment containment) {
-        return new NoticeSender(url.getHost(), containment, payload -> post(url, payload));
+    static NoticeSender to(URI url, Web.Route route, Containment containment) {
+        return new NoticeSender(url.getHost(), containment, payload -> post(url, route, payload));
     }
 
     static NoticeSender to(NodeConnection cluster, String topic, Containment containment) {
         return new NoticeSender("topic " + topic, containment, payload -> write(cluster, topic, payload));
     }
 
-    private static void post(URI url, Payload payload) throws IOException {
-        var http = (HttpURLConnection) url.toURL().openConnection();
+    private static void post(URI url, Web.Route route, Payload payload) throws IOException {
+        var headers = new HashMap<>(Map.of("Content-Type", "application/json"));
+        if (url.getUserInfo() != null) {
+            headers.put("Authorization", "Basic "
+                    + Base64.getEncoder().encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
+        }
+        // A proxy gets the whole URL of a plain request, and would log its password.
+        var request = new Web.Request(url.toString().replaceFirst("^(\\w+://)[^/?#]*@", "$1"), headers, payload.json);
         try {
-            http.setConnectTimeout(TIMEOUT_MS);
-            http.setReadTimeout(TIMEOUT_MS);
-            http.setInstanceFollowRedirects(false);
-            http.setRequestProperty("Content-Type", "application/json");
-            if (url.getUserInfo() != null) {
-                http.setRequestProperty("Authorization", "Basic "
-                        + Base64.getEncoder().encodeToString(url.getUserInfo().getBytes(StandardCharsets.UTF_8)));
-            }
-            http.setDoOutput(true);
-            try (var out = http.getOutputStream()) {
-                out.write(payload.json);
-            }
-            int status = http.getResponseCode();
+            int status = OsWeb.WEB.read(request, route, (code, _) -> code);
             if (status >= 500 || status == 408 || status == 429) throw new IOException("HTTP status " + status);
             if (status / 100 != 2) LOG.warn(
                     "{} rejected a warning with HTTP status {}. Check moldau.warnings.url.", url.getHost(),
                     status);
-        } finally {
-            http.disconnect();
+        } catch (WebFault e) {
+            throw new IOException(e.reason());
         }
     }
 

@@ -8,8 +8,11 @@ import static moldau.broker.config.BrokerSettings.MOLDAU_WARNINGS_URL;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
+import moldau.base.Web;
+import moldau.base.os.OsWeb;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.state.cluster.TopicNames;
 import moldau.status.Warning;
@@ -19,7 +22,7 @@ import moldau.status.Warning;
 /// @param url null if there is none
 /// @param topic empty if there is none
 /// @param off each a rule, or `rule:subject`, where a subject may end in `*`
-record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
+record WarningSettings(URI url, Web.Route route, String topic, List<String> off, int diskHours) {
     /// @throws SettingsRefused if one of them makes no sense
     static WarningSettings of(Settings settings) {
         String topic = settings.get(MOLDAU_WARNINGS_TOPIC);
@@ -34,7 +37,8 @@ record WarningSettings(URI url, String topic, List<String> off, int diskHours) {
                     + String.join(", ", Arrays.stream(WarningRule.values()).map(WarningRule::word).toList()));
         }
         String url = settings.find(MOLDAU_WARNINGS_URL).map(Secret::reveal).orElse("").strip();
-        return new WarningSettings(url.isEmpty() ? null : address(url), topic, off,
+        return new WarningSettings(url.isEmpty() ? null : address(url),
+                BrokerSettings.TO_WEBHOOK.read(settings, OsWeb::file), topic, off,
                 settings.get(MOLDAU_WARNINGS_DISK_HOURS));
     }
 

@@ -7,10 +7,7 @@ import com.nimbusds.jose.util.ResourceRetriever;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import moldau.base.Web;
@@ -39,22 +36,14 @@ public final class ProviderTransport implements ResourceRetriever {
         var timing = new HashMap<>(settings);
         timing.keySet().removeIf(key -> !isTiming(key));
         timing.putIfAbsent(SecurityKeys.SASL_LOGIN_RETRY_BACKOFF_MAX_MS, RETRY_MS);
-        this.options = new ProviderOptions(options, ProviderTransport::file);
+        this.options = new ProviderOptions(options, OsWeb::file);
         this.http = new ProviderHttp(
-                new OsWeb(), OsClock.CLOCK, this.options, Settings.parse(SecuritySettings.TABLE, timing).orThrow());
+                OsWeb.WEB, OsClock.CLOCK, this.options, Settings.parse(SecuritySettings.TABLE, timing).orThrow());
     }
 
     /// Whether a setting is one of the timeouts and pauses for requests to a provider.
     public static boolean isTiming(String key) {
         return key.startsWith("sasl.login.") && key.endsWith(".ms");
-    }
-
-    private static byte[] file(String path) {
-        try {
-            return Files.readAllBytes(Path.of(path));
-        } catch (IOException e) {
-            throw new UncheckedIOException(path + " cannot be read", e);
-        }
     }
 
     Map<String, String> parameters() {

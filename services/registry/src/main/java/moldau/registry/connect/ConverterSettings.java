@@ -3,10 +3,14 @@ package moldau.registry.connect;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import moldau.base.Web;
+import moldau.base.http.RouteOptions;
+import moldau.base.os.OsWeb;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.RestResponse;
@@ -34,6 +38,13 @@ final class ConverterSettings {
     private static final String CUT_TIMES = "cut.times.to.milliseconds";
     private static final String USER_INFO = "basic.auth.user.info";
     private static final String TOKEN = "bearer.auth.token";
+    private static final String PROXY_HOST = "proxy.host";
+    private static final String PROXY_PORT = "proxy.port";
+    private static final String CLIENT_PREFIX = "schema.registry.";
+    /// The settings that say how the registry is reached.
+    private static final Pattern ROUTE = Pattern.compile("(schema\\.registry\\.)?proxy\\.(host|port)"
+            + "|schema\\.registry\\.ssl\\.((trust|key)store\\.(location|password|type)|key\\.password"
+            + "|truststore\\.certificates|keystore\\.(key|certificate\\.chain))");
     private static final String STRATEGY = ".subject.name.strategy";
     private static final String STRATEGIES = "io.confluent.kafka.serializers.subject.";
 
@@ -78,9 +89,13 @@ final class ConverterSettings {
     }
 
     private boolean isHonoured(String name, Object value) {
-        if (name.equals(USER_INFO) || name.equals(TOKEN)) return !secret(URL).isEmpty();
+        if (name.equals(USER_INFO) || name.equals(TOKEN) || isOfRoute(name)) return !secret(URL).isEmpty();
         return DEFINED.names().contains(name)
                 || HONOURED_VALUES.containsKey(name) && value.toString().strip().matches(HONOURED_VALUES.get(name));
+    }
+
+    private static boolean isOfRoute(String name) {
+        return ROUTE.matcher(name).matches();
     }
 
     private String secret(String name) {
@@ -90,7 +105,9 @@ final class ConverterSettings {
     /// The registry of the settings. Of several URLs, the first that responds is used.
     Registry registry() {
         if (secret(URL).isEmpty()) return WorkersRegistry.shared();
-        List<RemoteRegistry> all = Arrays.stream(secret(URL).split(",\\s*(?=https?://)")).map(this::remote).toList();
+        Web.Route route = route();
+        List<RemoteRegistry> all = Arrays.stream(secret(URL).split(",\\s*(?=https?://)"))
+                .map(url -> remote(url, route)).toList();
         return request -> {
             RestResponse response = null;
             for (RemoteRegistry each : all) {
@@ -101,11 +118,22 @@ final class ConverterSettings {
         };
     }
 
-    private RemoteRegistry remote(String url) {
-        if (url.contains("@")) return new RemoteRegistry(url);
-        if (!secret(TOKEN).isEmpty()) return new RemoteRegistry(url, () -> secret(TOKEN));
+    private Web.Route route() {
+        var options = new HashMap<String, String>();
+        values.originals().forEach((name, value) -> {
+            if (isOfRoute(name) && value != null) options.put(name.replace(CLIENT_PREFIX, ""), value.toString());
+        });
+        String host = options.getOrDefault(PROXY_HOST, "").strip();
+        String proxy = host.isEmpty() ? "" : host + ":" + options.getOrDefault(PROXY_PORT, "").strip();
+        return new RouteOptions("the schema registry").tls(options).proxy(PROXY_HOST + " and " + PROXY_PORT, proxy)
+                .read(OsWeb::file);
+    }
+
+    private RemoteRegistry remote(String url, Web.Route route) {
+        if (url.contains("@")) return new RemoteRegistry(url, route);
+        if (!secret(TOKEN).isEmpty()) return new RemoteRegistry(url, route, () -> secret(TOKEN));
         String user = URLEncoder.encode(secret(USER_INFO), StandardCharsets.UTF_8).replace("+", "%20");
-        return new RemoteRegistry(user.isEmpty() ? url : url.replaceFirst("://", "://" + user + "@"));
+        return new RemoteRegistry(user.isEmpty() ? url : url.replaceFirst("://", "://" + user + "@"), route);
     }
 
     /// @param record gives the full name of the value's record, or null if it is no record

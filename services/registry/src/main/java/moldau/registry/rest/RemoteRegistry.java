@@ -1,15 +1,15 @@
 package moldau.registry.rest;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.os.OsWeb;
 import moldau.registry.rule.RegistryError;
 
 /// A registry at an address, ours or another that has Confluent's API. It keeps no thread, and follows no redirect:
@@ -20,6 +20,7 @@ public final class RemoteRegistry implements Registry {
     private static final int ANSWER_BYTES_MAX = 64 << 20;
 
     private final String address;
+    private final Web.Route route;
     /// The `Authorization` header for Basic authentication; null if the URL has no user.
     private final String basic;
     /// Supplies the bearer token; null if none is used.
@@ -28,11 +29,16 @@ public final class RemoteRegistry implements Registry {
     /// @param url such as `https://user:password@host:8081`
     /// @throws IllegalArgumentException if the URL is invalid. The message omits the URL, which may hold a password.
     public RemoteRegistry(String url) {
-        this(url, null);
+        this(url, Web.Route.DEFAULT);
+    }
+
+    public RemoteRegistry(String url, Web.Route route) {
+        this(url, route, null);
     }
 
     /// @param tokens gives the bearer token for each request
-    public RemoteRegistry(String url, Supplier<String> tokens) {
+    public RemoteRegistry(String url, Web.Route route, Supplier<String> tokens) {
+        this.route = route.withTimeouts(CONNECT_MS, ANSWER_MS);
         this.tokens = tokens;
         URI given = parse(url.strip());
         String authority = given.getRawAuthority();
@@ -41,6 +47,11 @@ public final class RemoteRegistry implements Registry {
         String user = at < 0 ? null : given.getAuthority().substring(0, given.getAuthority().lastIndexOf('@'));
         basic = user == null ? null
                 : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Whether the URL has a user.
+    public boolean hasUser() {
+        return basic != null;
     }
 
     String shownUrl() {
@@ -63,31 +74,19 @@ public final class RemoteRegistry implements Registry {
 
     @Override
     public RestResponse ask(RestRequest request) {
+        var headers = new HashMap<>(Map.of("Accept", RestResponse.CONFLUENT + ", " + RestResponse.JSON));
+        String authorization = tokens == null ? basic : "Bearer " + tokens.get();
+        if (authorization != null) headers.put("Authorization", authorization);
+        byte[] body = request.body().isEmpty() ? null : request.body().getBytes(StandardCharsets.UTF_8);
+        if (body != null) headers.put("Content-Type", RestResponse.CONFLUENT);
+        var sent = new Web.Request(request.method(), address + request.target(), headers, body);
         try {
-            var connection = (HttpURLConnection) URI.create(address + request.target()).toURL().openConnection();
-            connection.setConnectTimeout(CONNECT_MS);
-            connection.setReadTimeout(ANSWER_MS);
-            connection.setInstanceFollowRedirects(false);
-            connection.setRequestMethod(request.method());
-            connection.setRequestProperty("Accept", RestResponse.CONFLUENT + ", " + RestResponse.JSON);
-            String authorization = tokens == null ? basic : "Bearer " + tokens.get();
-            if (authorization != null) connection.setRequestProperty("Authorization", authorization);
-            if (!request.body().isEmpty()) {
-                connection.setRequestProperty("Content-Type", RestResponse.CONFLUENT);
-                connection.setDoOutput(true);
-                try (OutputStream out = connection.getOutputStream()) {
-                    out.write(request.body().getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            int status = connection.getResponseCode();
-            try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                byte[] body = in == null ? new byte[0] : in.readNBytes(ANSWER_BYTES_MAX);
-                return new RestResponse(status, RestResponse.CONFLUENT, Map.of(),
-                        new String(body, StandardCharsets.UTF_8));
-            }
-        } catch (IOException e) {
+            Web.Response response = OsWeb.WEB.send(sent, route, ANSWER_BYTES_MAX);
+            return new RestResponse(response.status(), RestResponse.CONFLUENT, Map.of(),
+                    new String(response.body(), StandardCharsets.UTF_8));
+        } catch (WebFault e) {
             return RestResponse.of(new RegistryError(RegistryError.TIMED_OUT,
-                    "the registry at " + address + " is not responding: " + e.getMessage()));
+                    "the registry at " + address + " is not responding: " + e.reason()));
         }
     }
 }

@@ -143,13 +143,17 @@ final class ApacheProcess implements AutoCloseable {
     }
 
     /// Waits at most this long, and returns whether the program has ended.
-    boolean endsWithin(Duration time) {
+    private boolean endsWithin(Duration time) {
         try {
             return process.waitFor(time);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw failed("the wait for it was interrupted");
         }
+    }
+
+    boolean hasEnded() {
+        return !process.isAlive();
     }
 
     /// Waits for the program's end, and returns its exit status.

@@ -5,18 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.os.OsWeb;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.net.Wait;
 import moldau.registry.json.PlainJson;
 
 /// The REST API of the worker that this command has started.
@@ -24,13 +23,15 @@ final class WorkerRest {
     private static final Pattern PLAIN_LISTENER =
             Pattern.compile("(?i)http://([\\w.-]*|\\[[\\p{XDigit}:]+]):(\\d{1,5})");
     /// The worker gives a request up after 90 seconds.
-    private static final Duration TIMEOUT = Duration.ofSeconds(100);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int TIMEOUT_MS = 100_000;
+    private static final long PAUSE_MS = 200;
+    private static final int RESPONSE_BYTES_MAX = 64 << 20;
+    private static final Web.Route ROUTE = Web.Route.DEFAULT.direct().withTimeouts(TIMEOUT_MS, TIMEOUT_MS);
+    private static final Map<String, String> HEADERS =
+            Map.of("Accept", "application/json", "Content-Type", "application/json");
 
     private final String host;
     private final int port;
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-            .proxy(HttpClient.Builder.NO_PROXY).build();
 
     private WorkerRest(String host, int port) {
         this.host = host;
@@ -67,10 +68,11 @@ final class WorkerRest {
 
     /// Waits until the worker has joined its group. Returns false if it has ended instead.
     boolean awaitReady(ApacheProcess worker) {
-        while (!worker.endsWithin(PAUSE)) {
+        Wait wait = Wait.inRealTime().every(PAUSE_MS);
+        while (wait.again() && !worker.hasEnded()) {
             try {
                 if (isReady()) return true;
-            } catch (IOException _) {
+            } catch (WebFault _) {
                 // The worker does not listen yet.
             }
         }
@@ -79,11 +81,11 @@ final class WorkerRest {
 
     /// Whether the worker has joined its group. A starting worker answers every request with 404. Workers before Kafka
     /// 3.9 have no `/health`, but they report a connector as unknown only after they have joined.
-    private boolean isReady() throws IOException {
-        if (send(request("/connectors")).statusCode() != 200) return false;
-        int health = send(request("/health")).statusCode();
+    private boolean isReady() {
+        if (send(request("/connectors")).status() != 200) return false;
+        int health = send(request("/health")).status();
         if (health != 404) return health == 200;
-        return send(request("/connectors/" + UUID.randomUUID() + "/config")).statusCode() == 404;
+        return send(request("/connectors/" + UUID.randomUUID() + "/config")).status() == 404;
     }
 
     /// Creates or updates a connector, and returns what was done.
@@ -94,18 +96,18 @@ final class WorkerRest {
         try {
             // Unchanged settings are not sent again, because the worker validates them against the connector's
             // database, which may be down when a service restarts.
-            HttpResponse<String> stored = sendSettled(request(path), worker);
-            if (stored.statusCode() == 200 && connector.settings().equals(json(stored))) return "is unchanged";
-            HttpResponse<String> response = sendSettled(request(path).header("Content-Type", "application/json")
-                    .PUT(HttpRequest.BodyPublishers.ofString(PlainJson.write(connector.settings()))), worker);
-            return switch (response.statusCode()) {
+            Web.Response stored = sendSettled(request(path), worker);
+            if (stored.status() == 200 && connector.settings().equals(json(stored))) return "is unchanged";
+            Web.Response response = sendSettled(new Web.Request("PUT", address() + path, HEADERS,
+                    PlainJson.write(connector.settings()).getBytes(UTF_8)), worker);
+            return switch (response.status()) {
                 case 200 -> "was updated";
                 case 201 -> "was created";
                 default -> throw rejected(connector, json(response) instanceof Map<?, ?> error
-                        && error.get("message") instanceof String message ? message : "HTTP " + response.statusCode());
+                        && error.get("message") instanceof String message ? message : "HTTP " + response.status());
             };
-        } catch (IOException e) {
-            throw rejected(connector, "the worker did not respond: " + e);
+        } catch (WebFault e) {
+            throw rejected(connector, "the worker did not respond: " + e.reason());
         }
     }
 
@@ -120,37 +122,31 @@ final class WorkerRest {
     }
 
     /// Returns null if the body is not JSON.
-    private static Object json(HttpResponse<String> response) {
+    private static Object json(Web.Response response) {
         try {
-            return PlainJson.read(response.body());
+            return PlainJson.read(new String(response.body(), UTF_8));
         } catch (IllegalArgumentException _) {
             return null;
         }
     }
 
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(address() + path)).timeout(TIMEOUT);
+    private Web.Request request(String path) {
+        return new Web.Request(address() + path, HEADERS, null);
     }
 
     /// Sends a request, and retries while the worker responds with 409 or 500 because of a rebalance. Each new
     /// connector starts a rebalance.
-    private HttpResponse<String> sendSettled(HttpRequest.Builder request, ApacheProcess worker) throws IOException {
-        long beganNanos = System.nanoTime();
+    private Web.Response sendSettled(Web.Request request, ApacheProcess worker) {
+        Wait wait = Wait.inRealTime().upTo(TIMEOUT_MS).every(PAUSE_MS);
         while (true) {
-            HttpResponse<String> response = send(request);
-            boolean isRebalancing = response.statusCode() == 409
-                    || response.statusCode() == 500 && response.body().contains("rebalance");
-            boolean isLate = System.nanoTime() - beganNanos > TIMEOUT.toNanos();
-            if (!isRebalancing || isLate || worker.endsWithin(PAUSE)) return response;
+            Web.Response response = send(request);
+            boolean isRebalancing = response.status() == 409
+                    || response.status() == 500 && new String(response.body(), UTF_8).contains("rebalance");
+            if (!isRebalancing || !wait.again() || worker.hasEnded()) return response;
         }
     }
 
-    private HttpResponse<String> send(HttpRequest.Builder request) throws IOException {
-        try {
-            return http.send(request.build(), HttpResponse.BodyHandlers.ofString());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException(e);
-        }
+    private static Web.Response send(Web.Request request) {
+        return OsWeb.WEB.send(request, ROUTE, RESPONSE_BYTES_MAX);
     }
 }

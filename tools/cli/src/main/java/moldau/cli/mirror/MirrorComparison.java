@@ -10,6 +10,8 @@ import moldau.broker.mirror.TopicChoice;
 import moldau.cli.mirror.RecordComparison.Result;
 import moldau.cli.mirror.RecordComparison.Verdict;
 import moldau.cli.options.Arguments;
+import moldau.cli.session.RegistryOption;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.status.MirrorStatus;
 import moldau.wire.message.MetadataResponse;
@@ -23,6 +25,7 @@ final class MirrorComparison {
     static final String SCHEMAS_FROM = "--schemas-from";
     static final String SCHEMAS_FROM_HELP = "the source's schema registry with its credentials, if it needs any";
 
+    private final Terminal terminal;
     private final Admin source;
     private final Admin target;
     private final RecordComparison records;
@@ -45,7 +48,8 @@ final class MirrorComparison {
     }
 
     /// @param readsRecords false to compare only where the logs end
-    MirrorComparison(Admin source, Admin target, Arguments given, boolean readsRecords) {
+    MirrorComparison(Terminal terminal, Admin source, Admin target, Arguments given, boolean readsRecords) {
+        this.terminal = terminal;
         this.source = source;
         this.target = target;
         this.records = new RecordComparison(source, target, readsRecords);
@@ -57,8 +61,8 @@ final class MirrorComparison {
         var local = new ClusterTopics(target);
         SortedSet<String> topics = topics(status, local);
         List<Result> results = records.compare(local, topics, Set.of());
-        PlanFindings rest = MirrorPlan.of(
-                source, target, mirror, local, registry == null ? status.registry() : registry);
+        PlanFindings rest = MirrorPlan.of(source, target, mirror, local,
+                RegistryOption.at(terminal, registry == null ? status.registry() : registry));
         rest.expectAllTopics();
         if (!mirror.phase().isOver()) rest.addOfBrokers(status.notes());
         // Lag does not count as a difference, but a partition that the mirror's user may not read will never catch up.

@@ -62,8 +62,9 @@ final class MirrorPlan {
         this.uncopiedHere = new UncopiedState(target);
     }
 
-    /// @param registry the URL of the source's schema registry; null if none is known
-    static PlanFindings of(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, String registry) {
+    /// @param registry the source's schema registry; null if none is known
+    static PlanFindings of(
+            Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, RemoteRegistry registry) {
         var plan = new MirrorPlan(source, target, mirror, local);
         plan.compareBrokers();
         // Topics come first, because they determine which groups, ACLs and schemas belong to the mirror.
@@ -87,7 +88,7 @@ final class MirrorPlan {
         }
     }
 
-    private Runnable comparison(StateKind kind, String registry) {
+    private Runnable comparison(StateKind kind, RemoteRegistry registry) {
         if (kind.inMirror() == StateKind.Fate.NAMED) {
             return () -> uncopiedThere.lackingIn(uncopiedHere, kind).ifPresent(found.notes::notCopied);
         }
@@ -223,14 +224,14 @@ final class MirrorPlan {
         if (!suspects.isEmpty()) hidden.note(source.links().metadata(suspects, false));
     }
 
-    private void schemas(String registry) {
+    private void schemas(RemoteRegistry registry) {
         String remedy = "add --schemas-from with the URL and the credentials of the source's registry";
         boolean brokersCompare = mirror.registry() != null && mirror.phase().copies();
         try {
-            if (registry != null) importFrom(new RemoteRegistry(registry));
+            if (registry != null) importFrom(registry);
             else if (!brokersCompare) found.notCompared("the schemas", remedy);
         } catch (RegistryError e) {
-            boolean lacksLogin = e.code() == RegistryError.NOT_LOGGED_IN && !registry.contains("@");
+            boolean lacksLogin = e.code() == RegistryError.NOT_LOGGED_IN && !registry.hasUser();
             if (e.code() == RegistryError.NOT_PERMITTED) found.notes.problem("schemas: " + e.getMessage());
             else if (!lacksLogin) throw e;
             else if (!brokersCompare) found.notCompared("the schemas", remedy);

@@ -69,7 +69,7 @@ final class MirrorPromote {
         MirrorStatus status = MirrorCommand.status(admin, name);
         try (Admin source = connect(status.definition())) {
             MirrorComparison comparison = source == null ? null
-                    : new MirrorComparison(source, admin, given, !given.has(SKIP_RECORDS));
+                    : new MirrorComparison(terminal, source, admin, given, !given.has(SKIP_RECORDS));
             SourceFence fence = given.has(SourceFence.OPTION) ? new SourceFence(source, admin) : null;
             if (fence != null) fence.check(comparison.topics(status));
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(source, status, comparison);

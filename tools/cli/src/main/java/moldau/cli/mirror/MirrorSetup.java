@@ -11,6 +11,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quota.QuotaCommand;
+import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -53,7 +54,7 @@ final class MirrorSetup {
         String name = given.onlyWord("a name for the mirror");
         if (!given.has("--from")) throw grammar.misused("needs --from, the address of the source cluster");
         return SourceOptions.atTarget(terminal, given, cluster -> {
-            Map<String, String> fields = fields(given);
+            Map<String, String> fields = fields(terminal, given);
             fields.put(MirrorDefinition.STATE, MirrorDefinition.state(1, MirrorPhase.RUNNING));
             MirrorDefinition wanted = parse(given, name, fields);
             if (MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).containsKey(name)) {
@@ -81,7 +82,7 @@ final class MirrorSetup {
         return SourceOptions.atTarget(terminal, given, cluster -> {
             MirrorStatus status = MirrorCommand.active(cluster.admin(), name);
             MirrorDefinition was = status.definition();
-            Map<String, String> changes = fields(given);
+            Map<String, String> changes = fields(terminal, given);
             if (changes.isEmpty() && !given.has(CONFIG)) throw grammar.misused("needs something to change");
             var after = new TreeMap<>(MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).get(name));
             boolean replacesCredentials = given.has(CONFIG) || given.has(FILE);
@@ -109,7 +110,7 @@ final class MirrorSetup {
         });
     }
 
-    private static Map<String, String> fields(Arguments given) {
+    private static Map<String, String> fields(Terminal terminal, Arguments given) {
         var fields = new TreeMap<String, String>();
         if (given.has("--from")) fields.put(MirrorDefinition.SOURCE, Session.withPorts(given.get("--from", "")));
         if (given.has("--topics")) fields.put(MirrorDefinition.TOPICS, given.get("--topics", ""));
@@ -124,7 +125,7 @@ final class MirrorSetup {
         if (given.has("--schemas-from")) {
             String url = given.get("--schemas-from", "");
             // With a credentials file, only the brokers have the registry's password, so the connection is not tested.
-            if (!given.has(FILE)) new RegistryClient(new RemoteRegistry(url)).level("");
+            if (!given.has(FILE)) new RegistryClient(RegistryOption.at(terminal, url)).level("");
             fields.put(MirrorDefinition.REGISTRY, url);
         }
         if (given.has(FILE)) fields.put(MirrorDefinition.CREDENTIALS_FILE, given.get(FILE, ""));
@@ -145,7 +146,7 @@ final class MirrorSetup {
     private static int dryRun(
             Terminal terminal, Arguments given, Admin target, MirrorDefinition mirror, String verb, String registry) {
         try (Admin source = connect(given, target, mirror)) {
-            PlanFindings found = plan(source, target, mirror, registry);
+            PlanFindings found = plan(source, target, mirror, RegistryOption.at(terminal, registry));
             var changes = new ArrayList<>(found.changes());
             changes.addFirst(verb + " mirror " + mirror.name() + " from " + mirror.sourceText());
             MirrorCommand.printDryRun(terminal, changes);
@@ -154,7 +155,7 @@ final class MirrorSetup {
         }
     }
 
-    private static PlanFindings plan(Admin source, Admin target, MirrorDefinition mirror, String registry) {
+    private static PlanFindings plan(Admin source, Admin target, MirrorDefinition mirror, RemoteRegistry registry) {
         PlanFindings found = MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
         new SourceReadiness(source, found).check();
         return found;

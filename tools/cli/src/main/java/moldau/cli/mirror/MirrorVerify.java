@@ -30,7 +30,7 @@ final class MirrorVerify {
             MirrorStatus status = MirrorCommand.status(target, name);
             String address = status.definition().sourceText();
             try (Admin source = SourceOptions.open(target, address, SourceOptions.client(given))) {
-                var comparison = new MirrorComparison(source, target, given, true);
+                var comparison = new MirrorComparison(terminal, source, target, given, true);
                 MirrorComparison.Outcome outcome = given.has("--topic")
                         ? comparison.only(status, given.all("--topic")) : comparison.everything(status);
                 int exit = print(terminal, outcome, given.has(MirrorPromote.ACCEPT_LEFT_OUT));

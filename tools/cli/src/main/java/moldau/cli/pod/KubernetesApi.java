@@ -2,19 +2,15 @@ package moldau.cli.pod;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Map;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.http.RouteOptions;
+import moldau.base.os.OsWeb;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import tools.jackson.core.JacksonException;
@@ -40,12 +36,16 @@ record KubernetesApi(String host, int port, Path credentials) {
 
     /// @throws Failure if the node cannot be read, or has no such label
     String nodeLabel(String node, String label) {
-        try (InputStream json = get("/api/v1/nodes/" + node)) {
-            String value = label(json, label);
+        try {
+            String value = OsWeb.WEB.read(request("/api/v1/nodes/" + node), route(), (status, json) -> {
+                if (status != 200) throw new IOException("the response has the HTTP status " + status);
+                return label(json, label);
+            });
             if (!value.isEmpty()) return value;
-        } catch (IOException | GeneralSecurityException | URISyntaxException | JacksonException e) {
+        } catch (WebFault | IOException | IllegalArgumentException | URISyntaxException | JacksonException e) {
+            String why = e instanceof WebFault fault ? fault.reason() : e.getMessage();
             throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE",
-                    "the Kubernetes node " + node + " could not be read from " + host + ": " + e.getMessage());
+                    "the Kubernetes node " + node + " could not be read from " + host + ": " + why);
         }
         throw PodPreparation.invalid("the Kubernetes node " + node + " has no label " + label
                 + ", so this broker's rack is unknown").hint("label the node, or change", "racks.nodeLabel");
@@ -74,33 +74,14 @@ record KubernetesApi(String host, int port, Path credentials) {
         return null;
     }
 
-    private InputStream get(String path) throws IOException, GeneralSecurityException, URISyntaxException {
-        var connection = (HttpsURLConnection) new URI("https", null, host, port, path, null, null).toURL()
-                .openConnection(Proxy.NO_PROXY);
-        connection.setSSLSocketFactory(trust().getSocketFactory());
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        connection.setRequestProperty("Accept", "application/json");
-        connection.setRequestProperty("Authorization",
-                "Bearer " + Files.readString(credentials.resolve("token")).strip());
-        int status = connection.getResponseCode();
-        if (status != HttpsURLConnection.HTTP_OK) throw new IOException("the response has the HTTP status " + status);
-        return connection.getInputStream();
+    private Web.Request request(String path) throws IOException, URISyntaxException {
+        String token = Files.readString(credentials.resolve("token")).strip();
+        return new Web.Request(new URI("https", null, host, port, path, null, null).toString(),
+                Map.of("Accept", "application/json", "Authorization", "Bearer " + token), null);
     }
 
-    private SSLContext trust() throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        try (InputStream in = Files.newInputStream(credentials.resolve("ca.crt"))) {
-            for (Certificate each : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("ca-" + store.size(), each);
-            }
-        }
-        var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        managers.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, managers.getTrustManagers(), null);
-        return context;
+    private Web.Route route() {
+        return new RouteOptions("the API server").truststore(credentials.resolve("ca.crt").toString(), "")
+                .read(OsWeb::file).direct().withTimeouts(TIMEOUT_MS, TIMEOUT_MS);
     }
 }

@@ -1,19 +1,20 @@
 package moldau.cli.pod;
 
 import java.io.BufferedReader;
-import java.io.FileNotFoundException;
-import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.URLConnection;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.os.OsWeb;
 import moldau.cli.pod.Founding.Metadata;
 
 /// Queries the other pods on their metrics port, which needs no authentication and no quorum.
@@ -23,35 +24,39 @@ record OtherPods(int port, String formerId) {
     static final String LOG_END = "kafka_server_raftmetrics_log_end_offset ";
 
     private static final int TIMEOUT_MS = 5_000;
+    private static final Web.Route ROUTE = Web.Route.DEFAULT.direct().withTimeouts(TIMEOUT_MS, TIMEOUT_MS);
 
     Metadata metadata(String host) {
-        try (BufferedReader in = get(host, "/metrics")) {
-            return in.lines().filter(line -> line.startsWith(LOG_END)).findFirst()
+        try {
+            return get(host, "/metrics", (_, body) -> lines(body).filter(line -> line.startsWith(LOG_END)).findFirst())
                     .map(line -> Double.parseDouble(line.substring(LOG_END.length())) > 0
                             ? Metadata.SOME : Metadata.NONE)
                     .orElse(Metadata.UNKNOWN);
-        } catch (IOException | UncheckedIOException | URISyntaxException | NumberFormatException _) {
+        } catch (WebFault | UncheckedIOException | URISyntaxException | NumberFormatException _) {
             return Metadata.UNKNOWN;
         }
     }
 
     /// Returns null if no node runs there.
     String clusterId(String host) {
-        try (BufferedReader in = get(host, "/cluster-id")) {
-            return in.readLine() instanceof String id && !id.isBlank() ? id : null;
-        } catch (FileNotFoundException _) {
-            return formerId;
-        } catch (IOException | URISyntaxException _) {
+        try {
+            return get(host, "/cluster-id", (status, body) -> switch (status) {
+                case 200 -> lines(body).findFirst().filter(id -> !id.isBlank()).orElse(null);
+                case 404 -> formerId;
+                default -> null;
+            });
+        } catch (WebFault | UncheckedIOException | URISyntaxException _) {
             return null;
         }
     }
 
-    private BufferedReader get(String host, String path) throws IOException, URISyntaxException {
-        URLConnection connection = new URI("http", null, host, port, path, null, null).toURL()
-                .openConnection(Proxy.NO_PROXY);
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        return new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+    private <T> T get(String host, String path, OsWeb.BodyReader<T> reader) throws URISyntaxException {
+        String url = new URI("http", null, host, port, path, null, null).toString();
+        return OsWeb.WEB.read(new Web.Request(url, Map.of(), null), ROUTE, reader);
+    }
+
+    private static Stream<String> lines(InputStream body) {
+        return new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8)).lines();
     }
 
     static List<String> addresses(String name) {

@@ -1,7 +1,11 @@
 package moldau.cli.session;
 
+import java.util.Map;
 import java.util.Optional;
 import moldau.base.Printable;
+import moldau.base.Web;
+import moldau.base.http.RouteOptions;
+import moldau.base.os.OsWeb;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
@@ -19,6 +23,8 @@ public final class RegistryOption {
     public static final String NAME = "--registry";
 
     private static final String VARIABLE = "MOLDAU_REGISTRY";
+    private static final String CA = "MOLDAU_REGISTRY_CA";
+    private static final String PROXY = "MOLDAU_REGISTRY_PROXY";
 
     private RegistryOption() {}
 
@@ -40,13 +46,28 @@ public final class RegistryOption {
         SavedLogin login = SavedLogin.of(cluster);
         String ofLogin = login == null ? "" : login.choices().registry();
         if (!ofLogin.isEmpty() && (!isNamed || url.equals(ofLogin))) {
-            return Optional.of(new RemoteRegistry(ofLogin, () -> login.token().value()));
+            return Optional.of(new RemoteRegistry(ofLogin, route(terminal), () -> login.token().value()));
         }
         if (!isNamed) return Optional.empty();
         try {
-            return Optional.of(new RemoteRegistry(url));
+            return Optional.of(at(terminal, url));
         } catch (IllegalArgumentException e) {
             throw given.grammar().misused(e.getMessage());
+        }
+    }
+
+    /// Returns the client of a registry that another option names, or null for a null URL.
+    public static RemoteRegistry at(Terminal terminal, String url) {
+        return url == null ? null : new RemoteRegistry(url, route(terminal));
+    }
+
+    private static Web.Route route(Terminal terminal) {
+        Map<String, String> variables = terminal.environment();
+        try {
+            return new RouteOptions("the schema registry").truststore(variables.getOrDefault(CA, ""), "")
+                    .proxy(PROXY, variables.getOrDefault(PROXY, "")).read(OsWeb::file);
+        } catch (IllegalArgumentException e) {
+            throw Failure.usage(e.getMessage());
         }
     }
 

@@ -1,22 +1,19 @@
 package moldau.streams.engine.http;
 
-import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.time.Duration;
+import java.util.Map;
+import moldau.base.Web;
+import moldau.base.fault.WebFault;
+import moldau.base.os.OsWeb;
 import moldau.streams.state.HostInfo;
 
 /// Forwards HTTP queries to other instances of the application, at their `application.server`.
-final class PeerInstances implements AutoCloseable {
+final class PeerInstances {
     /// The header that counts how often a query has been forwarded. It is absent from a user's request.
     static final String HOPS = "Moldau-Hops";
-    private static final Duration CONNECT = Duration.ofSeconds(2);
-    private static final Duration ANSWER = Duration.ofSeconds(10);
-
-    private final HttpClient client = HttpClient.newBuilder()
-            .connectTimeout(CONNECT).version(HttpClient.Version.HTTP_1_1).build();
+    private static final int CONNECT_MS = 2_000;
+    private static final int ANSWER_MS = 10_000;
+    private static final Web.Route ROUTE = Web.Route.DEFAULT.withTimeouts(CONNECT_MS, ANSWER_MS);
 
     /// The HTTP response of another instance.
     record Answer(int status, byte[] body) {}
@@ -26,24 +23,16 @@ final class PeerInstances implements AutoCloseable {
     Answer ask(HostInfo host, String path, int hops) {
         String name = host.host().indexOf(':') < 0 ? host.host() : "[" + host.host() + "]";
         URI address = URI.create("http://" + name + ":" + host.port() + path);
-        HttpRequest request = HttpRequest.newBuilder(address).timeout(ANSWER)
-                .header(HOPS, Integer.toString(hops)).build();
+        var request = new Web.Request(address.toASCIIString(),
+                Map.of(HOPS, Integer.toString(hops), "Accept", "application/json"), null);
         try {
-            HttpResponse<byte[]> response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            return new Answer(response.statusCode(), response.body());
-        } catch (IOException silent) {
+            Web.Response response = OsWeb.WEB.send(request, ROUTE, Integer.MAX_VALUE);
+            return new Answer(response.status(), response.body());
+        } catch (WebFault silent) {
+            if (Thread.currentThread().isInterrupted()) throw new QueryRefusal(503, "this instance is shutting down");
             throw new QueryRefusal(503, "instance " + host.host() + ":" + host.port() + " hosts the store but does not"
-                    + " answer: " + (silent.getMessage() == null ? silent.getClass().getSimpleName()
-                    : silent.getMessage())
+                    + " answer: " + silent.reason()
                     + ". Try again when its tasks have moved, or add ?stale=true to read a standby replica.");
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new QueryRefusal(503, "this instance is shutting down");
         }
-    }
-
-    @Override
-    public void close() {
-        client.shutdownNow();
     }
 }

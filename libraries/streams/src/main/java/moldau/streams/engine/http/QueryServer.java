@@ -119,7 +119,6 @@ public final class QueryServer implements AutoCloseable {
     @Override
     public void close() {
         isEnding = true;
-        peers.close();
         try {
             server.stop();
         } catch (Exception failure) {
