@@ -58,6 +58,7 @@ import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
 import moldau.broker.replica.RefillRoom;
 import moldau.broker.replica.SlowNodes;
+import moldau.broker.security.OwnPrincipals;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
@@ -132,7 +133,7 @@ final class BrokerSide {
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
             ClientQuotas quotas, NodePlugins plugins, Containment containment, NodeAudit audit,
-            FailoverParts failover) {}
+            FailoverParts failover, OwnPrincipals principals) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -201,7 +202,7 @@ final class BrokerSide {
                         OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
                         settings, each.loop())),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit(), observer))
+                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit(), observer, needs.principals()))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {

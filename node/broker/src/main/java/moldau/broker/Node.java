@@ -158,7 +158,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
                         this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
-                        containment, audit, failover),
+                        containment, audit, failover, guards.networks().principals()),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {

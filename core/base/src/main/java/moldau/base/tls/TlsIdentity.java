@@ -6,6 +6,7 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -139,6 +140,23 @@ public final class TlsIdentity implements TlsEngines {
     /// Whether a keystore is configured, which a TLS listener requires.
     public boolean hasKey() {
         return ends != null;
+    }
+
+    /// The subject of our certificate; empty if the keystore has none, or several.
+    public Optional<String> subject() {
+        if (keys == null) return Optional.empty();
+        var subjects = new HashSet<String>();
+        KeyStore store = keys.store();
+        try {
+            for (String alias : Collections.list(store.aliases())) {
+                if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate it) {
+                    subjects.add(it.getSubjectX500Principal().getName());
+                }
+            }
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("a keystore that was loaded cannot be read", e);
+        }
+        return subjects.size() == 1 ? subjects.stream().findAny() : Optional.empty();
     }
 
     /// When our certificate chain expires; empty without a keystore.

@@ -92,11 +92,6 @@ public record MirrorDefinition(
         return !topic.startsWith("_") || OF_APPLICATIONS.stream().anyMatch(topic::startsWith);
     }
 
-    /// Whether [#topics] spells out how the name of a reserved topic begins.
-    public boolean namesPrefixOf(String topic) {
-        return RESERVED.stream().anyMatch(each -> topic.startsWith(each) && topics.contains(each));
-    }
-
     /// Whether this mirror copies `topic` if [#topics] matches it.
     public boolean mayCopy(String topic) {
         return !isReserved(topic) && (registry() == null || !topic.equals(ConditionalBatch.TOPIC));

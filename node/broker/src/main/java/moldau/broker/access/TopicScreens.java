@@ -90,9 +90,11 @@ final class TopicScreens {
                 ? access.operations(operations, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME) : 0;
     }
 
-    /// Everybody may ask where the nodes are.
+    /// Everybody may ask where the nodes are. Their users and the super users are named only to a caller who could
+    /// take every permission anyway.
     static Screened describeCluster(Access access, DescribeClusterRequest question) {
-        short denial = ObserverScreens.denial(access, question);
+        short denial = question.includeOwnAccess() && !access.may(AclOperation.ALTER)
+                ? Errors.CLUSTER_AUTHORIZATION_FAILED : ObserverScreens.denial(access, question);
         if (denial != Errors.NONE) return Screened.refused(DescribeClusterResponse.DEFAULT.withErrorCode(denial));
         if (!question.includeClusterAuthorizedOperations() && !question.includeDeletedTopics()
                 && !ObserverScreens.isAsked(question)) {

@@ -27,6 +27,7 @@ import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.observer.BrokerObserver;
 import moldau.broker.partition.Shards;
 import moldau.broker.plugin.NodePlugins;
+import moldau.broker.security.OwnPrincipals;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.ReplicaPlaces;
@@ -44,7 +45,8 @@ public final class BrokerApis {
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
-            ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit, BrokerObserver observer) {
+            ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit, BrokerObserver observer,
+            OwnPrincipals principals) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -83,7 +85,7 @@ public final class BrokerApis {
         table.put(Api.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitions(
                 shards, parts.settings().get(BrokerSettings.MAX_REQUEST_PARTITION_SIZE_LIMIT)));
         table.put(Api.DESCRIBE_CLUSTER, new DescribeCluster(shards, parts.clusterId(), parts.nodeId(),
-                new ObserverQueries(parts.nodeId(), shards, parts.locals(), parts.observer())));
+                new ObserverQueries(parts.nodeId(), shards, parts.locals(), parts.observer()), parts.principals()));
         table.put(Api.DESCRIBE_CONFIGS, new DescribeConfigs(
                 parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report));
         table.put(Api.LIST_CONFIG_RESOURCES, new ListConfigResources(shards));

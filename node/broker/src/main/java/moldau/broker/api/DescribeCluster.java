@@ -6,6 +6,7 @@ import moldau.broker.config.BalanceSettings;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shards;
+import moldau.broker.security.OwnPrincipals;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
@@ -24,8 +25,10 @@ public final class DescribeCluster implements Handler {
     private final String clusterId;
     private final int nodeId;
     private final ObserverQueries observer;
+    private final OwnPrincipals principals;
 
-    DescribeCluster(Shards shards, String clusterId, int nodeId, ObserverQueries observer) {
+    DescribeCluster(Shards shards, String clusterId, int nodeId, ObserverQueries observer, OwnPrincipals principals) {
+        this.principals = principals;
         this.observer = observer;
         this.shards = shards;
         this.clusterId = clusterId;
@@ -46,6 +49,7 @@ public final class DescribeCluster implements Handler {
         var cluster = new DescribeClusterResponse(0, Errors.NONE, null, BROKERS, clusterId, nodeId,
                 brokers(image, request.listener().name(), body.includeFencedBrokers()), operations,
                 body.includeDeletedTopics() ? deletedTopics(image) : List.of());
+        if (body.includeOwnAccess()) cluster = cluster.withOwnAccess(principals.describeTo(request.principal()));
         observer.answer(request, body, cluster, responder);
     }
 

@@ -4,7 +4,6 @@ import com.google.re2j.Pattern;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import moldau.base.Printable;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.TopicMirror;
@@ -91,8 +90,6 @@ public final class TopicChoice {
         if (!pattern.matches(topic)) {
             boolean hasMoved = local.mirrorOf(topic) != null || local.setting(topic, TopicMirror.PROMOTED_AT) != null;
             if (!hasMoved) notes.notCopiedTopic("topics that --topics does not match:", topic);
-        } else if (mirror.namesPrefixOf(topic)) {
-            notes.leftOut("topic " + Printable.escape(topic) + ", whose name is reserved for a cluster's own topics");
         } else {
             notes.notCopiedTopic("topics whose names are reserved for a cluster's own:", topic);
         }

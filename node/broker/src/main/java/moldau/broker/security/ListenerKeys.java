@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -110,6 +111,10 @@ final class ListenerKeys implements TlsEngines {
     /// The settings of the last keys that were usable. On any thread.
     Settings inUse() {
         return inUse;
+    }
+
+    Optional<String> subject() {
+        return identity.subject();
     }
 
     boolean areThere() {

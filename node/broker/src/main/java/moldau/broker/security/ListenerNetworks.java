@@ -45,6 +45,7 @@ public final class ListenerNetworks {
     private final Map<String, ListenerKeys> keys = new ConcurrentHashMap<>();
     private final OutgoingLogins logins;
     private final Map<String, Mechanism> ownLogins = new ConcurrentHashMap<>();
+    private final OwnPrincipals principals;
     private final Network toBrokers;
     private final Network toControllers;
 
@@ -56,6 +57,7 @@ public final class ListenerNetworks {
         this.world = world;
         this.containment = containment;
         this.settings = node.settings();
+        this.principals = new OwnPrincipals(node);
         this.listenersOfFile = node.listeners();
         for (Listener each : node.listeners()) add(settings, each.name(), each.protocol(), true);
         String controllers = settings.get(BrokerSettings.CONTROLLER_LISTENER_NAMES).getFirst()
@@ -78,9 +80,15 @@ public final class ListenerNetworks {
     /// Returns the network for connecting to this listener on other nodes, with a SASL login if the protocol needs one.
     private Network loggedIn(String listener, SecurityProtocol protocol, String mechanism) {
         Network network = byName.getOrDefault(listener, world.network());
+        if (protocol == SecurityProtocol.PLAINTEXT) principals.addAnonymous(listener);
+        if (protocol == SecurityProtocol.SSL) {
+            var asked = clientAuth(settings, listener, protocol, ListenerSettings.of(settings, listener));
+            principals.addCertificate(listener, keys.get(listener), asked != TlsIdentity.ClientCertificate.NONE);
+        }
         if (protocol != SecurityProtocol.SASL_PLAINTEXT && protocol != SecurityProtocol.SASL_SSL) return network;
         try {
             ownLogins.put(listener, logins.toNodes(settings, listener, mechanism));
+            principals.addSasl(listener, mechanism, logins.entry(settings, listener, mechanism));
             return logins.network(network, ownLogins.get(listener));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because(
@@ -219,6 +227,10 @@ public final class ListenerNetworks {
     /// How this node logs in to that listener of other nodes; null if it does not.
     public Mechanism ownLogin(String listener) {
         return ownLogins.get(listener);
+    }
+
+    public OwnPrincipals principals() {
+        return principals;
     }
 
     /// Returns the network for connections to other brokers.

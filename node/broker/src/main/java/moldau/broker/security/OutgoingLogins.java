@@ -53,7 +53,7 @@ public final class OutgoingLogins {
     Mechanism toNodes(Settings node, String listener, String mechanism) {
         Settings own = ListenerSettings.of(node, listener);
         Settings its = ListenerSettings.ofMechanism(own, mechanism);
-        Jaas.Entry entry = ListenerJaas.read(world::file, own, listener, mechanism).required();
+        Jaas.Entry entry = entry(node, listener, mechanism);
         var client = new HashMap<>(its.given());
         client.put(SecurityKeys.SASL_MECHANISM, mechanism);
         // A node accepts values here that a client would refuse, and uses only the factor.
@@ -65,6 +65,10 @@ public final class OutgoingLogins {
             entry = new Jaas.Entry(entry.module(), OidcSettings.providerOptions(its, entry.options()));
         }
         return open(settings, entry);
+    }
+
+    Jaas.Entry entry(Settings node, String listener, String mechanism) {
+        return ListenerJaas.read(world::file, ListenerSettings.of(node, listener), listener, mechanism).required();
     }
 
     /// For a mirror's source. The broker's own JAAS file is never used, because its credentials would go there.

@@ -66,7 +66,7 @@ class TopicChoiceTest {
         assertEquals(List.of(), notesOn("_confluent-ksql-default__command_topic", ".*"));
         assertEquals(List.of(), notesOn("__debezium-heartbeat.shop", ".*"));
         assertEquals(List.of("not copied"), notesOn("_confluent-metrics", ".*"));
-        assertEquals(List.of("left out"), notesOn("_confluent-metrics", "orders|_confluent-.*"));
+        assertEquals(List.of("not copied"), notesOn("_confluent-metrics", "orders|_confluent-.*"));
         assertEquals(List.of("not copied"), notesOn("payments", "orders"));
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("services")
 class SourceReadinessTest {
     @Test
-    void onlyATransactionThatMayHangFailsADryRun(@TempDir Path home) throws Exception {
+    void onlyATransactionThatMayHangFailsThePromotionsDryRun(@TempDir Path home) throws Exception {
         try (var from = new LoneNode(home.resolve("from"), Map.of("transaction.state.log.num.partitions", "1"));
                 var to = new LoneNode(home.resolve("to"), Map.of());
                 var producer = new MirrorSide(from.address()).producer("transactional.id", "stuck")) {
@@ -28,10 +28,11 @@ class SourceReadinessTest {
             long yesterdayMs = System.currentTimeMillis() - Duration.ofDays(1).toMillis();
             producer.send(new ProducerRecord<>("orders", 0, yesterdayMs, "key", "value")).get();
 
+            String tried = target.moldau("mirror", "create", "old", "--from", from.address(), "--dry-run").orFail();
             String created = target.moldau("mirror", "create", "old", "--from", from.address()).orFail();
             MirrorSide.Printed dryRun = target.moldau("mirror", "promote", "old", "--dry-run");
 
-            for (String each : List.of(created, dryRun.text())) {
+            for (String each : List.of(tried, created, dryRun.text())) {
                 assertTrue(each.contains("problem: orders-0 has a transaction open at 0"), each);
             }
             assertEquals(1, dryRun.exit());

@@ -19,7 +19,14 @@ record DeadLetterCheck(PlanDraft draft) {
         var losses = new ArrayList<FileProblem>();
         draft.groups.forEach((group, settings) -> {
             String topic = settings.value(DeadLetterSetup.TOPIC).strip();
-            String flaw = topic.isEmpty() ? null : flaw(topic);
+            String flaw;
+            try {
+                flaw = topic.isEmpty() ? null : flaw(topic);
+            } catch (Refused e) {
+                draft.warn("group " + group + ": Failed jobs may be discarded, because their dead-letter topic cannot"
+                        + " be checked: " + e.getMessage());
+                return;
+            }
             if (flaw == null) return;
             String text = "group " + group + ": " + flaw;
             if (leavesWorkingTopic(group, topic)) losses.add(settings.problem(DeadLetterSetup.TOPIC, text));
@@ -44,13 +51,9 @@ record DeadLetterCheck(PlanDraft draft) {
 
     private String flaw(String topic) {
         if (DeadLetterSetup.flawOfName(draft.cluster.admin(), topic) instanceof String flaw) return flaw;
-        try {
-            TopicState state = stateAfterPlan(topic);
-            boolean isCreated = state == TopicState.MISSING && "true".equals(draft.brokerSettings().get(CREATES));
-            return isCreated ? null : state.flaw(topic);
-        } catch (Refused e) {
-            return "Failed jobs may be discarded, because their dead-letter topic cannot be checked: " + e.getMessage();
-        }
+        TopicState state = stateAfterPlan(topic);
+        boolean isCreated = state == TopicState.MISSING && "true".equals(draft.brokerSettings().get(CREATES));
+        return isCreated ? null : state.flaw(topic);
     }
 
     private TopicState stateAfterPlan(String topic) {

@@ -22,6 +22,11 @@ record Ownership(List<String> prefixes, List<String> principals) {
     private static final Set<ResourceType> WITH_PREFIXES =
             Set.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID);
 
+    /// Whether the file has this section.
+    boolean isDeclared() {
+        return !equals(EVERYTHING);
+    }
+
     static Ownership read(YamlValue section) {
         section.withKeys(List.of(PREFIXES, PRINCIPALS));
         var owned = new Ownership(names(section, PREFIXES).map(Ownership::withoutStar).toList(),

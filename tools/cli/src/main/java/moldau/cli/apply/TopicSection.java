@@ -111,14 +111,15 @@ final class TopicSection implements FileSection {
     }
 
     private static Optional<PlannedChange> settings(PlanDraft draft, Declared wanted, Existing now) {
-        // A file that only names a topic needs it to exist, and another file may give its settings.
-        if (wanted.at.entries().isEmpty() && !draft.prunes) return Optional.empty();
+        // A file that only names a topic needs it to exist, and another file may give its settings. Without
+        // `owns` it is the only file, and removing the last setting from it must reset that setting.
+        if (wanted.at.entries().isEmpty() && draft.owned.isDeclared() && !draft.prunes) return Optional.empty();
         draft.topics.put(now.topic.name(), wanted.settings);
         warnOfFewReplicas(draft, wanted, now.topic.replicas());
         Optional<PlannedChange> change = wanted.settings.plan(draft.cluster, now.topic.configs());
         if (change.isPresent() && wanted.at.find(WantedSettings.KEY).isEmpty() && !draft.prunes) {
-            draft.warn("topic " + now.topic.name() + " loses its settings, because its entry has none; an entry"
-                    + " with only the name keeps them");
+            draft.warn("topic " + now.topic.name() + " loses its settings, because its entry has none; in a file"
+                    + " with the section owns, an entry with only the name keeps them");
         }
         return change;
     }

@@ -147,24 +147,26 @@ final class MirrorSetup {
             Terminal terminal, Arguments given, Admin target, MirrorDefinition mirror, String verb, String registry) {
         try (Admin source = connect(given, target, mirror)) {
             PlanFindings found = plan(source, target, mirror, RegistryOption.at(terminal, registry));
+            // What would hold up a promotion today is named, but a mirror can begin to copy all the same.
+            boolean isComplete = found.isComplete();
+            new SourceReadiness(source, found).check();
             var changes = new ArrayList<>(found.changes());
             changes.addFirst(verb + " mirror " + mirror.name() + " from " + mirror.sourceText());
             MirrorCommand.printDryRun(terminal, changes);
             for (String each : found.lines()) MirrorCommand.say(terminal, each);
-            return found.isComplete() ? Exit.OK : Exit.FAILED;
+            return isComplete ? Exit.OK : Exit.FAILED;
         }
     }
 
     private static PlanFindings plan(Admin source, Admin target, MirrorDefinition mirror, RemoteRegistry registry) {
-        PlanFindings found = MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
-        new SourceReadiness(source, found).check();
-        return found;
+        return MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
     }
 
     /// Prints what a dry run would find. The mirror is created all the same, because it copies the rest meanwhile.
     private static void warn(Terminal terminal, Admin source, Admin target, MirrorDefinition mirror) {
         try {
             PlanFindings found = plan(source, target, mirror, null);
+            new SourceReadiness(source, found).check();
             for (String each : found.lines()) terminal.err().println(MirrorCommand.printable(each));
             if (found.hasLeftOut()) terminal.err().println("warning: as things stand, a promotion would wait");
         } catch (Refused | Unreachable e) {

@@ -17,9 +17,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import moldau.base.tls.Authority;
 import moldau.cli.Said;
 import moldau.cli.terminal.Exit;
+import moldau.client.Admin;
 import moldau.server.Server;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterRequest;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.sasl.Jaas;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +41,7 @@ class ApplyTest {
     private static final String NO_CHANGES = "no changes\n";
     private static final String ENABLED = "errors.deadletterqueue.group.enable: true";
     private static final String SHOP = "users: {shop: {password: {env: SHOP_PASSWORD}}}\n";
+    private static final String ACTING = "acls: [{principal: %s, allow: cluster-action, cluster: kafka-cluster}]";
     private static final String LOSS = "--allow-data-loss";
 
     private final Map<String, String> variables = new HashMap<>(Map.of("SHOP_PASSWORD", "pä\"ss word"));
@@ -71,12 +77,19 @@ class ApplyTest {
         return moldau(file, "apply - " + String.join(" ", options));
     }
 
+    private String saslAddress() {
+        return server.node().listeners().stream().filter(each -> each.name().startsWith("SASL")).findFirst()
+                .orElseThrow().bound().toString();
+    }
+
+    private String loginOfShop() {
+        return new Jaas.Entry("org.apache.kafka.common.security.scram.ScramLoginModule",
+                Map.of("username", "shop", "password", variables.get("SHOP_PASSWORD"))).text();
+    }
+
     private Said applyAsShop(String file, String... options) {
-        var words = new ArrayList<>(List.of("apply", "-", "-b", server.node().listeners().stream()
-                        .filter(each -> each.name().startsWith("SASL")).findFirst().orElseThrow().bound().toString(),
-                "-X", "security.protocol=SASL_PLAINTEXT", "-X", "sasl.mechanism=SCRAM-SHA-512",
-                "-X", "sasl.jaas.config=" + new Jaas.Entry("org.apache.kafka.common.security.scram.ScramLoginModule",
-                        Map.of("username", "shop", "password", variables.get("SHOP_PASSWORD"))).text()));
+        var words = new ArrayList<>(List.of("apply", "-", "-b", saslAddress(), "-X", "security.protocol=SASL_PLAINTEXT",
+                "-X", "sasl.mechanism=SCRAM-SHA-512", "-X", "sasl.jaas.config=" + loginOfShop()));
         words.addAll(List.of(options));
         return Said.of(file, words, variables);
     }
@@ -253,10 +266,11 @@ class ApplyTest {
     }
 
     @Test
-    void aTopicThatIsOnlyNamedKeepsItsSettings() {
+    void aTopicThatIsOnlyNamedKeepsItsSettingsIfTheFileSaysWhatItOwns() {
         ok(apply("topics: {orders: {settings: {max.message.bytes: 5000}}}"));
-        assertEquals(NO_CHANGES, ok(apply("topics: {orders: }")));
-        assertTrue(apply("topics: {orders: {replicas: 1}}").err().contains("loses its settings"));
+        assertEquals(NO_CHANGES, ok(apply("owns: {prefixes: orders}\ntopics: {orders: }")));
+        Said reset = apply("topics: {orders: }");
+        assertTrue(ok(reset).endsWith("1 change made\n") && reset.err().contains("loses its settings"), reset.err());
     }
 
     @Test
@@ -288,28 +302,83 @@ class ApplyTest {
     }
 
     @Test
-    void theLastAdministratorAndTheNodesKeepTheirAcls() {
+    void theLastAdministratorKeepsTheAcl() {
         String acl = "acls: [{principal: %s, allow: %s, cluster: kafka-cluster}]";
         ok(apply(SHOP + acl.formatted("shop", "alter")));
         assertRefused("leave anybody Alter", () -> applyAsShop("acls: []", "--prune"));
         assertRefused("leave anybody Alter", () -> applyAsShop(acl.replace("allow", "deny").formatted("'*'", "all")));
         ok(applyAsShop(acl.formatted("successor", "all"), "--prune"));
         ok(apply(acl.formatted("ANONYMOUS", "cluster-action"), "--prune"));
-        assertRefused("would lose ClusterAction", () -> apply("acls: []", "--prune"));
+        // The nodes need no ACL, because they are super users.
+        ok(apply("acls: []", "--prune"));
+    }
+
+    @Test
+    void anAdministratorMayLeaveIfASuperUserStays() throws IOException {
+        restartAsUserNode("User:ANONYMOUS;User:node;User:root");
+        ok(apply(SHOP + "acls: [{principal: shop, allow: all, cluster: kafka-cluster}]"));
+        ok(applyAsShop("acls: []", "--prune"));
+    }
+
+    @Test
+    void onlyTheNodesKeepClusterAction() throws IOException {
+        restartAsUserNode("User:ANONYMOUS");
+        ok(apply(ACTING.formatted("former")));
+        ok(apply(ACTING.formatted("node"), "--prune"));
+        assertRefused("User:node would lose ClusterAction", () -> apply("acls: []", "--prune"));
+        ok(apply(ACTING.formatted("'*'"), "--prune"));
+        assertRefused("User:node would lose", () -> apply(ACTING.replace("allow", "deny").formatted("node")));
+    }
+
+    @Test
+    void nodesAreRecognizedByTheirCertificates() throws IOException {
+        var authority = new Authority("CN=ca");
+        Path keys = Files.writeString(directory.resolve("node.pem"),
+                authority.issue(Authority.Spec.of("CN=Node", "127.0.0.1")).bothPem());
+        stop();
+        moreSettings.putAll(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
+                "inter.broker.listener.name", "SSL", "ssl.client.auth", "required",
+                "ssl.keystore.type", "PEM", "ssl.keystore.location", keys.toString(),
+                "ssl.truststore.type", "PEM", "ssl.truststore.certificates", authority.pem(),
+                "ssl.principal.mapping.rules", "RULE:^CN=(.+)$/$1/L"));
+        start();
+        ok(apply(ACTING.formatted("former")));
+        ok(apply(ACTING.formatted("node"), "--prune"));
+        assertRefused("User:node would lose ClusterAction", () -> apply("acls: []", "--prune"));
+    }
+
+    @Test
+    void theNodesUsersAreNamedOnlyToAdministrators() {
+        ok(apply(SHOP + "acls: [{principal: shop, allow: [describe, describe-configs], cluster: kafka-cluster}]"));
+        try (Admin shop = Admin.open(Map.of("bootstrap.servers", saslAddress(), "security.protocol", "SASL_PLAINTEXT",
+                "sasl.mechanism", "SCRAM-SHA-512", "sasl.jaas.config", loginOfShop()))) {
+            var response = shop.links().askAny(
+                    DescribeClusterRequest.DEFAULT.withIncludeOwnAccess(true), DescribeClusterResponse.class);
+            assertEquals(DescribeClusterResponse.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED), response);
+        }
+        ok(apply(ACTING.formatted("ANONYMOUS")));
+        Said review = applyAsShop("acls: []", "--prune", "--dry-run");
+        assertTrue(ok(review).contains("planned") && review.err().contains("if that is their principal"), review.err());
+    }
+
+    private void restartAsUserNode(String superUsers) throws IOException {
+        stop();
+        moreSettings.putAll(Map.of("inter.broker.listener.name", "SASL_PLAINTEXT",
+                "sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-512", "super.users", superUsers,
+                "listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config",
+                "org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=secret;"));
+        start();
     }
 
     @Test
     void theUserOfTheNodesIsNotPruned() throws IOException {
-        stop();
-        moreSettings.putAll(Map.of("inter.broker.listener.name", "SASL_PLAINTEXT",
-                "sasl.mechanism.inter.broker.protocol", "SCRAM-SHA-512", "super.users", "User:ANONYMOUS;User:node",
-                "listener.name.sasl_plaintext.scram-sha-512.sasl.jaas.config",
-                "org.apache.kafka.common.security.scram.ScramLoginModule required username=node password=secret;"));
-        start();
+        restartAsUserNode("User:ANONYMOUS;User:node");
         variables.put("SHOP_PASSWORD", "secret");
         ok(apply(SHOP.replace("shop", "node")));
-        ok(apply(SHOP + "acls: [{principal: shop, allow: read, topic: a}]"));
-        assertRefused("the nodes may log in", () -> apply(SHOP, "--prune", LOSS));
+        // By their ACLs, the node looks like an application, and the application like a super user.
+        ok(apply(SHOP + "acls: [{principal: node, allow: read, topic: a}]"));
+        assertRefused("the nodes log in", () -> apply(SHOP, "--prune", LOSS));
         assertEquals("- user shop: SCRAM-SHA-512\n1 change made\n", ok(apply("users: {node: }", "--prune", LOSS)));
     }
 
