@@ -89,7 +89,7 @@ final class VendorMock implements AutoCloseable {
         server.start();
     }
 
-    private static SSLContext tls(Authority authority) throws IOException, GeneralSecurityException {
+    static SSLContext tls(Authority authority) throws IOException, GeneralSecurityException {
         Authority.Issued own = authority.issue(Authority.Spec.of("CN=provider", "127.0.0.1"));
         var store = KeyStore.getInstance("JKS");
         store.load(null, null);

@@ -6,16 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.ByteArrayInputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.util.ArrayDeque;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import moldau.base.tls.Authority;
 import moldau.cli.pod.Founding.Metadata;
 import moldau.cli.terminal.Failure;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PodPreparationTest {
     /// @param answers of two other controllers, round after round, and then of one broker
@@ -81,6 +92,40 @@ class PodPreparationTest {
         for (String host : List.of("b.example.com", "a.b.pods.shop.svc")) {
             assertTrue(assertThrows(Failure.class, () -> certificate.expectToServe(List.of(host))).getMessage()
                     .contains("not valid for " + host));
+        }
+    }
+
+    @Test
+    void theApiServerIsTrustedByTheCaOfTheServiceAccount(@TempDir Path account) throws Exception {
+        var authority = new Authority("CN=kubernetes");
+        Authority.Issued own = authority.issue(Authority.Spec.of("CN=api", "127.0.0.1"));
+        var store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        store.setKeyEntry("own", own.keys().getPrivate(), new char[0], new Certificate[] {own.certificate()});
+        var keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(store, new char[0]);
+        var tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server.createContext("/api/v1/nodes/a", call -> {
+            call.sendResponseHeaders(200, 0);
+            call.getResponseBody().write("{\"metadata\": {\"labels\": {\"echo\": \"%s\"}}}"
+                    .formatted(call.getRequestHeaders().getFirst("Authorization")).getBytes(StandardCharsets.UTF_8));
+            call.close();
+        });
+        server.start();
+        try {
+            var api = new KubernetesApi("127.0.0.1", server.getAddress().getPort(), account);
+            Files.writeString(account.resolve("token"), "t\n");
+            String other = new Authority("CN=other").pem();
+            Files.writeString(account.resolve("ca.crt"), other);
+            assertTrue(assertThrows(Failure.class, () -> api.nodeLabel("a", "echo")).getMessage().contains("trusted"));
+            Files.writeString(account.resolve("ca.crt"), other + authority.pem());
+            assertEquals("Bearer t", api.nodeLabel("a", "echo"));
+            assertTrue(assertThrows(Failure.class, () -> api.nodeLabel("b", "echo")).getMessage().contains("404"));
+        } finally {
+            server.stop(0);
         }
     }
 
