@@ -8,12 +8,13 @@ import java.util.List;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.registry.format.JsonSpelling;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.LatestSchemas;
+import moldau.registry.record.LazyRecord;
 import moldau.registry.record.RecordDecoder;
-import moldau.registry.record.RecordFields;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
@@ -21,7 +22,7 @@ import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /// Writes a record as one line of JSON. For one thread.
-final class RecordJson {
+final class RecordJson implements LazyRecord.Parts {
     private static final JsonFactory JSON = new JsonFactory();
     /// The JSON is held in a buffer that doubles, and then in an array of its own size.
     private static final int OUTPUT_COPIES = 3;
@@ -46,10 +47,19 @@ final class RecordJson {
         return name == null ? null : EmbeddedFormat.named(name, ProxyError.BAD_REQUEST);
     }
 
-    /// Decodes the record into the fields that a `where` filter is evaluated on.
-    RecordFields searchable(Received record) {
-        Decoded key = answered(decoder.key(record));
-        return RecordFields.of(record, key, answered(decoder.valueBy(latest, record)), meter);
+    /// The record as a `where` filter is evaluated on it.
+    LazyRecord searchable(Received record) {
+        return new LazyRecord(record, this, meter);
+    }
+
+    @Override
+    public Decoded key(Received record) {
+        return answered(decoder.key(record));
+    }
+
+    @Override
+    public Decoded value(Received record, FieldSelection wanted) {
+        return answered(decoder.valueBy(latest, record, wanted));
     }
 
     /// Stands for a record whose content cannot be sent. It has neither key nor value, so nobody takes it for a

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.Admin;
 import moldau.client.Consumer;
@@ -14,17 +15,18 @@ import moldau.http.CallerClients;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
+import moldau.registry.record.SearchBounds;
 
 /// One search of a topic, from its newest records backwards. Each round reads one range of offsets (a stretch) per
-/// partition, until the page is full or the time is up. No record is skipped: it is either examined, or left for the
-/// request that continues the search.
+/// partition, until the page is full or the time is up. No record that can match is skipped: it is either examined,
+/// or left for the request that continues the search. A search for a key reads that key's likely partitions first.
 final class BackwardSearch {
     /// The result of a search, and the offsets at which the next request continues.
     ///
     /// @param records as JSON, the newest first
     /// @param next per partition, the offset below which the search continues; the log start offset if nothing is left
     /// @param covered how many offsets this search has finished with
-    /// @param left how many offsets lie before `next`
+    /// @param left how many offsets before `next` are still to be searched
     /// @param stretch how many offsets per partition the last complete round has read
     record Found(List<String> records, List<RecordOutcomes.Position> transactional, long read,
             Map<TopicPartition, Long> next, long covered, long left, long stretch) {
@@ -79,25 +81,38 @@ final class BackwardSearch {
 
     /// @param knownStretch [Found#stretch] of the search that this one continues, or 0. Without it, each request to a
     ///        distant cluster would spend its time on short stretches.
-    Found read(long knownStretch) {
-        Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
+    /// @param partitionCount of the whole topic
+    Found read(long knownStretch, int partitionCount) {
+        Map<TopicPartition, Long> logStarts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
+        SearchBounds bounds = search.bounds();
+        Map<TopicPartition, Long> starts = bounds.starts(cluster.admin(), logStarts, reached);
+        reached.replaceAll(bounds::end);
         long total = offsetsBetween(starts, reached);
-        Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
+        Map<TopicPartition, Stretch> round = round(unfinished(starts), starts, STRETCH_FIRST);
         if (!round.isEmpty() && read(round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
             throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
         }
         // The first round includes connecting and logging in, which must not use up the time for reading.
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         long whole = STRETCH_FIRST;
-        for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
+        boolean wasLikely = false;
+        for (long length = STRETCH_FIRST; System.nanoTime() < deadline;) {
+            List<TopicPartition> open = unfinished(starts);
+            if (open.isEmpty()) break;
+            Set<Integer> ofKeys = search.likelyPartitions(partitionCount);
+            List<TopicPartition> likely = open.stream().filter(each -> ofKeys.contains(each.partition())).toList();
+            // The other partitions begin with short stretches too, which may be all that a full page needs of them.
+            if (wasLikely && likely.isEmpty()) length = STRETCH_FIRST;
+            wasLikely = !likely.isEmpty();
+            if (wasLikely) open = likely;
             long wanted = Math.min(STRETCH_MAX, Math.max(knownStretch, length * 8));
-            length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, wanted);
-            round = nextRound(starts, length);
-            if (!round.isEmpty() && read(round, deadline + OVERTIME.toNanos()) == round.size()) whole = length;
+            length = Math.clamp(ROUND_BYTES / recordBytes / open.size(), 1, wanted);
+            if (read(round(open, starts, length), deadline + OVERTIME.toNanos()) == open.size()) whole = length;
         }
         var next = new TreeMap<>(reached);
         page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
         long left = offsetsBetween(starts, next);
+        next.replaceAll((partition, end) -> end > starts.get(partition) ? end : logStarts.get(partition));
         return new Found(page.records(), page.transactional(), read, next, total - left, left, whole);
     }
 
@@ -106,14 +121,19 @@ final class BackwardSearch {
                 .mapToLong(each -> Math.max(0, each.getValue() - starts.getOrDefault(each.getKey(), 0L))).sum();
     }
 
-    /// Returns the next offset range of each partition that may still have records for the page.
-    private Map<TopicPartition, Stretch> nextRound(Map<TopicPartition, Long> starts, long length) {
+    /// Returns the partitions that may still have records for the page.
+    private List<TopicPartition> unfinished(Map<TopicPartition, Long> starts) {
+        return reached.keySet().stream().filter(each -> reached.get(each) > starts.get(each))
+                .filter(each -> !oldest.containsKey(each) || page.hasRoomFor(oldest.get(each))).toList();
+    }
+
+    /// Returns the next offset range of each of these partitions.
+    private Map<TopicPartition, Stretch> round(List<TopicPartition> partitions, Map<TopicPartition, Long> starts,
+            long length) {
         var round = new HashMap<TopicPartition, Stretch>();
-        reached.forEach((partition, end) -> {
-            long start = starts.getOrDefault(partition, 0L);
-            boolean isPast = oldest.containsKey(partition) && !page.hasRoomFor(oldest.get(partition));
-            if (end > start && !isPast) round.put(partition, new Stretch(Math.max(start, end - length)));
-        });
+        for (TopicPartition each : partitions) {
+            round.put(each, new Stretch(Math.max(starts.get(each), reached.get(each) - length)));
+        }
         return round;
     }
 
@@ -122,7 +142,6 @@ final class BackwardSearch {
     ///
     /// @return the number of ranges that were read completely
     private int read(Map<TopicPartition, Stretch> round, long deadline) {
-        if (round.isEmpty()) return 0;
         Consumer consumer = reader.consumer();
         var open = new HashMap<>(round);
         consumer.assign(round.keySet());

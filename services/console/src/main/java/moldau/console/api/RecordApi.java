@@ -118,7 +118,7 @@ final class RecordApi {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call, asked.next());
                     found = new BackwardSearch(cluster, reader, before, search, new RecordPage(count, charge))
-                            .read(stretch);
+                            .read(stretch, cluster.quickAdmin().partitions(call.part("topic")).size());
                     more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
                             "leftOut", search.leftOut(), "undecoded", search.undecoded(),
                             "missing", missing(call, before.keySet()));
@@ -202,7 +202,9 @@ final class RecordApi {
         String missing = missing(call, read);
         try (var _ = ReadBudget.SCANS.enter();
                 RecordReader reader = cluster.reader(call.memory(), OF_EXPORT)) {
-            var export = new RecordExport(reader, search(call, reader), from, to, missing);
+            RecordSearch search = search(call, reader);
+            Map<TopicPartition, Long> starts = search.bounds().starts(cluster.admin(), from, to);
+            var export = new RecordExport(reader, search, starts, to, missing);
             if (call.query("dry", "").equals("true")) SmallAnswer.send(call, Map.of("gaps", export.gaps()));
             else export.send(call, call.part("topic"));
         }

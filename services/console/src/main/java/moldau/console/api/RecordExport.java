@@ -53,6 +53,7 @@ final class RecordExport {
         this.search = search;
         this.from = from;
         this.to = new HashMap<>(to);
+        this.to.replaceAll(search.bounds()::end);
         if (missing != null) gaps.add(missing);
         endAtOpenTransactions();
     }

@@ -1,23 +1,32 @@
 package moldau.console.api;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.client.Received;
 import moldau.http.Call;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.registry.format.JsonSpelling;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.LatestSchemas;
+import moldau.registry.record.LazyRecord;
+import moldau.registry.record.LikelyKeys;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
+import moldau.registry.record.SearchBounds;
 import moldau.registry.record.Where;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
+import moldau.replay.KeyPartitioner;
 
 /// Decodes records and matches them against the filter of one search. Not thread-safe.
-final class RecordSearch {
+final class RecordSearch implements LazyRecord.Parts {
     /// A request's filter condition, and the formats in which keys and values are decoded.
     record Terms(String where, ReadAs keyAs, ReadAs valueAs) {
         static Terms of(Call call) {
@@ -34,6 +43,11 @@ final class RecordSearch {
     private final boolean wantsAll;
     /// Why a record could not be decoded; null if the registry has always answered.
     private RegistryError unanswered;
+    private final LikelyKeys likelyKeys;
+    /// The bytes that the wanted keys probably have; null until a key has shown how the topic's keys are encoded.
+    private List<byte[]> likelyBytes;
+    /// Whether the current record is among the undecoded ones already.
+    private boolean isCounted;
     private long undecodedCount;
     private String firstUndecoded;
     private long tooLargeCount;
@@ -43,6 +57,7 @@ final class RecordSearch {
     RecordSearch(RegistryClient schemas, RecordReader reader, Terms terms) {
         this.reader = reader;
         wanted = Where.parse(terms.where);
+        likelyKeys = wanted.likelyKeys();
         wantsAll = terms.where.isBlank();
         decoder = new RecordDecoder(schemas, JsonSpelling.PLAIN, reader::need).readAs(terms.keyAs, terms.valueAs);
         latest = LatestSchemas.current(schemas);
@@ -52,7 +67,7 @@ final class RecordSearch {
     /// reports. A record that is too large is not searched, which [#leftOut] reports.
     boolean wants(Read read) {
         try {
-            return wantsAll || wanted.matches(fields(read.whole()));
+            return wantsAll || wanted.matches(lazy(read.whole()));
         } catch (RecordTooLarge _) {
             leaveOut(read.record());
             return false;
@@ -70,24 +85,58 @@ final class RecordSearch {
     /// @throws RegistryError if the registry does not return the record's schema
     RecordFields found(Received record) {
         unanswered = null;
-        RecordFields fields = fields(record);
+        LazyRecord lazy = lazy(record);
+        RecordFields fields = wanted.matches(lazy) ? lazy.whole() : null;
         if (unanswered != null) throw unanswered;
-        return wanted.matches(fields) ? fields : null;
+        return fields;
     }
 
     /// The record, decoded as far as that is possible now.
     RecordFields fields(Received record) {
+        return lazy(record).whole();
+    }
+
+    private LazyRecord lazy(Received record) {
+        isCounted = false;
+        return new LazyRecord(record, this, reader::need);
+    }
+
+    @Override
+    public Decoded key(Received record) {
         Decoded key = decoder.key(record);
-        Decoded value = decoder.valueBy(latest, record);
+        if (likelyBytes == null && record.key() != null) likelyBytes = likelyKeys.encodedLike(record.key(), key);
         // A binary number as a key can look like a schema id, so for keys only the registry's server errors count, and
         // a missing permission is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
+        if (decoder.keyAs() != ReadAs.AUTO) countIfUndecodable(record, key);
+        return key;
+    }
+
+    @Override
+    public Decoded value(Received record, FieldSelection fields) {
+        Decoded value = decoder.valueBy(latest, record, fields);
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
-        Decoded failed = key instanceof Decoded.Undecodable && decoder.keyAs() != ReadAs.AUTO ? key : value;
-        if (failed instanceof Decoded.Undecodable(String why) && undecodedCount++ == 0) {
+        countIfUndecodable(record, value);
+        return value;
+    }
+
+    private void countIfUndecodable(Received record, Decoded part) {
+        if (isCounted || !(part instanceof Decoded.Undecodable(String why))) return;
+        isCounted = true;
+        if (undecodedCount++ == 0) {
             firstUndecoded = "partition " + record.partition() + ", offset " + record.offset() + ": " + why;
         }
-        return RecordFields.of(record, key, value, reader::need);
+    }
+
+    SearchBounds bounds() {
+        return wanted.bounds();
+    }
+
+    /// The partitions in which the usual producers put the wanted keys; empty if that is not known, or not yet.
+    Set<Integer> likelyPartitions(int partitionCount) {
+        if (likelyBytes == null) return Set.of();
+        return likelyBytes.stream().flatMap(key -> Stream.of(KeyPartitioner.values())
+                .map(each -> each.partition(key, partitionCount))).collect(Collectors.toSet());
     }
 
     boolean wantsAll() {

@@ -27,9 +27,11 @@ import moldau.registry.format.ConnectMetadata;
 import moldau.registry.format.DataType;
 import moldau.registry.format.Declaration;
 import moldau.registry.format.NamedBranch;
+import moldau.registry.format.NamedRecord;
 import moldau.registry.json.PlainJson;
 import org.apache.kafka.connect.data.Date;
 import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Field;
 import org.apache.kafka.connect.data.Schema;
 import org.apache.kafka.connect.data.SchemaBuilder;
 import org.apache.kafka.connect.data.Struct;
@@ -103,8 +105,10 @@ final class SinkTypes {
                 default -> typed(SchemaBuilder.int32(), place, value -> number(value).intValueExact());
             };
             case INT64 -> typed(SchemaBuilder.int64(), place, value -> number(value).longValueExact());
-            case FLOAT -> typed(SchemaBuilder.float32(), place, value -> Float.valueOf(value.toString()));
-            case DOUBLE -> typed(SchemaBuilder.float64(), place, value -> Double.valueOf(value.toString()));
+            case FLOAT -> typed(SchemaBuilder.float32(), place,
+                    it -> it instanceof Float ? it : Float.valueOf(it.toString()));
+            case DOUBLE -> typed(SchemaBuilder.float64(), place,
+                    it -> it instanceof Double ? it : Double.valueOf(it.toString()));
             case TEXT -> text(place);
             case BYTES -> typed(SchemaBuilder.bytes(), place, value -> Base64.getDecoder().decode((String) value));
             case DATE -> typed(Date.builder(), place, value -> inUtc(LocalDate.parse((String) value).atStartOfDay()));
@@ -173,7 +177,7 @@ final class SinkTypes {
     }
 
     private static BigDecimal number(Object value) {
-        return PlainJson.number(value.toString());
+        return value instanceof Long whole ? BigDecimal.valueOf(whole) : PlainJson.number(value.toString());
     }
 
     private static SinkType text(Declaration place) {
@@ -243,11 +247,18 @@ final class SinkTypes {
         fields.forEach((name, type) -> builder.field(name, type.schema()));
         described(builder, place);
         Schema schema = place.connect().hasDefault() ? new StructWithDefault(builder) : builder.build();
+        List<SinkType> types = List.copyOf(fields.values());
         var whole = new SinkType(schema, value -> {
             var struct = new Struct(schema);
             var given = (Map<?, ?>) unnamed(value);
-            fields.forEach((name, type) -> struct.put(name,
-                    given.containsKey(name) ? type.value(given.get(name), name) : type.schema().defaultValue()));
+            for (Field each : schema.fields()) {
+                SinkType type = types.get(each.index());
+                Object part = given.get(each.name());
+                boolean isGiven = part != null || given.containsKey(each.name());
+                struct.put(each, isGiven ? type.value(part, each.name()) : type.schema().defaultValue());
+            }
+            // An Avro record has only the fields of its schema.
+            if (given instanceof NamedRecord) return struct;
             for (Object name : given.keySet()) if (!fields.containsKey(name)) warnOfUndeclared((String) name);
             return struct;
         });

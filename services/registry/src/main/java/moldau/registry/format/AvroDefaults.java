@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -41,6 +42,7 @@ final class AvroDefaults {
     private static Object ofJson(Schema schema, String json) {
         Schema record = Schema.createRecord("Default", null, null, false, List.of(new Schema.Field("value", schema)));
         var bytes = ByteBuffer.wrap(AvroWriting.writeDefault(schema, PlainJson.read(json)));
-        return ((Map<?, ?>) AvroReading.read(record, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED)).get("value");
+        AvroPlan plan = AvroPlan.of(record, FieldSelection.ALL);
+        return ((Map<?, ?>) AvroReading.read(plan, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED)).get("value");
     }
 }

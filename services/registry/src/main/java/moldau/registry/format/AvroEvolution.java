@@ -1,24 +1,37 @@
 package moldau.registry.format;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.Objects;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.Schema;
 
 /// Gives a decoded value the field names and the defaults of the reader's schema, at every level. Unlike Avro's own
 /// readers, it keeps the fields that the reader's schema lacks, so that they can still be queried. For one thread.
-final class AvroEvolution implements UnaryOperator<Object> {
+final class AvroEvolution implements Evolution {
     /// @param field a record of only the field with its default; empty if it has none
     /// @param chars its length as JSON
     /// @param treeBytes what a copy of it takes
     private record Default(Map<?, ?> field, int chars, long treeBytes) {}
 
+    /// How one of the reader's fields is filled.
+    ///
+    /// @param source null if the writer's schema lacks the field
+    private record Step(Schema.Field field, Schema.Field source) {}
+
+    /// @param dropped the writer's fields that the reader's schema lacks
+    private record Plan(List<Step> steps, List<String> dropped) {}
+
+    /// By the reader's and then the writer's record.
+    private final Map<Schema, Map<Schema, Plan>> plans = new IdentityHashMap<>();
     private final Schema reader;
     private final Schema writer;
     private final MemoryMeter meter;
@@ -38,6 +51,28 @@ final class AvroEvolution implements UnaryOperator<Object> {
     public Object apply(Object value) {
         chars = 0;
         return evolved(reader, writer, value);
+    }
+
+    @Override
+    public FieldSelection withSources(FieldSelection wanted) {
+        return withAliases(wanted, List.of(reader));
+    }
+
+    private static FieldSelection withAliases(FieldSelection wanted, List<Schema> places) {
+        List<Schema> records = places.stream().flatMap(each -> branches(each).stream())
+                .filter(each -> each.getType() == Schema.Type.RECORD).toList();
+        FieldSelection all = wanted;
+        for (String name : wanted.names()) {
+            var seen = new HashSet<String>();
+            List<Schema.Field> fields = records.stream().filter(each -> seen.add(each.getFullName()))
+                    .flatMap(each -> each.getFields().stream()).filter(it -> it.name().equalsIgnoreCase(name)).toList();
+            FieldSelection inner = withAliases(wanted.field(name), fields.stream().map(Schema.Field::schema).toList());
+            all = all.and(inner.within(name));
+            for (Schema.Field each : fields) {
+                for (String alias : each.aliases()) all = all.and(inner.within(alias));
+            }
+        }
+        return all;
     }
 
     private Object evolved(Schema wanted, Schema written, Object value) {
@@ -71,8 +106,10 @@ final class AvroEvolution implements UnaryOperator<Object> {
     /// Whether the schema has only this type, apart from null.
     private static boolean isOnly(Schema.Type type, Schema schema) {
         if (!schema.isUnion()) return schema.getType() == type;
-        List<Schema> others = schema.getTypes().stream().filter(each -> each.getType() != Schema.Type.NULL).toList();
-        return others.size() == 1 && others.getFirst().getType() == type;
+        for (Schema each : schema.getTypes()) {
+            if (each.getType() != type && each.getType() != Schema.Type.NULL) return false;
+        }
+        return schema.getIndexNamed(type.getName()) != null;
     }
 
     private Object inBranch(Schema to, Schema from, Object value) {
@@ -90,14 +127,9 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private static Schema branchOf(Schema schema, Object value) {
         if (value instanceof NamedBranch branch) return schema.getTypes().get(schema.getIndexNamed(branch.name()));
         if (!(value instanceof List || value instanceof Map)) return null;
-        // The decoder omits a branch's name only if the value fits no earlier branch, so the first match is right.
-        return branches(schema).stream().filter(each -> switch (each.getType()) {
-            case ARRAY -> value instanceof List;
-            case MAP -> value instanceof Map;
-            case RECORD -> value instanceof Map<?, ?> map && map.size() == each.getFields().size()
-                    && each.getFields().stream().allMatch(field -> map.containsKey(field.name()));
-            default -> false;
-        }).findFirst().orElse(null);
+        if (!schema.isUnion()) return schema;
+        if (value instanceof NamedRecord record) return schema.getTypes().get(schema.getIndexNamed(record.name()));
+        return schema.getTypes().get(schema.getIndexNamed(value instanceof List ? "array" : "map"));
     }
 
     private static List<Schema> branches(Schema schema) {
@@ -108,7 +140,8 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private static Schema readerOf(Schema wanted, Schema from) {
         Integer index = wanted.isUnion() ? wanted.getIndexNamed(from.getFullName()) : null;
         List<Schema> candidates = index == null ? branches(wanted) : List.of(wanted.getTypes().get(index));
-        return candidates.stream().filter(each -> reads(each, from)).findFirst().orElse(null);
+        for (Schema each : candidates) if (reads(each, from)) return each;
+        return null;
     }
 
     private static boolean reads(Schema to, Schema from) {
@@ -118,25 +151,38 @@ final class AvroEvolution implements UnaryOperator<Object> {
 
     private Map<Object, Object> fields(Schema to, Schema from, Map<?, ?> written) {
         var fields = new NamedRecord(to.getFullName());
-        var rest = new LinkedHashMap<Object, Object>(written);
-        // A new field may have the name that a renamed one was written with.
-        List<String> renamed = to.getFields().stream().filter(each -> !written.containsKey(each.name()))
-                .flatMap(each -> each.aliases().stream()).toList();
-        for (Schema.Field each : to.getFields()) {
-            String name = written.containsKey(each.name()) && !renamed.contains(each.name()) ? each.name()
-                    : each.aliases().stream().filter(written::containsKey).findFirst().orElse(null);
-            if (name == null) {
-                Default added = defaults.computeIfAbsent(each, AvroEvolution::defaultOf);
+        Plan plan = plans.computeIfAbsent(to, _ -> new IdentityHashMap<>(1)).computeIfAbsent(from, _ -> plan(to, from));
+        for (Step each : plan.steps) {
+            String name = each.field.name();
+            if (each.source == null) {
+                Default added = defaults.computeIfAbsent(each.field, AvroEvolution::defaultOf);
                 count(added.chars, added.treeBytes);
                 fields.putAll(added.field);
-            } else {
-                if (!name.equals(each.name())) count(each.name().length(), 0);
-                fields.put(each.name(), evolved(each.schema(), from.getField(name).schema(), written.get(name)));
-                rest.remove(name);
+            } else if (written.containsKey(each.source.name())) {
+                if (!name.equals(each.source.name())) count(name.length(), 0);
+                fields.put(name, evolved(each.field.schema(), each.source.schema(), written.get(each.source.name())));
             }
         }
-        fields.putAll(rest);
+        for (String each : plan.dropped) if (written.containsKey(each)) fields.put(each, written.get(each));
         return fields;
+    }
+
+    private static Plan plan(Schema to, Schema from) {
+        // A new field may have the name that a renamed one was written with.
+        List<String> renamed = to.getFields().stream().filter(each -> from.getField(each.name()) == null)
+                .flatMap(each -> each.aliases().stream()).toList();
+        var steps = new ArrayList<Step>();
+        var taken = new HashSet<String>();
+        for (Schema.Field each : to.getFields()) {
+            Schema.Field source = from.getField(each.name());
+            if (source == null || renamed.contains(each.name())) {
+                source = each.aliases().stream().map(from::getField).filter(Objects::nonNull).findFirst().orElse(null);
+            }
+            steps.add(new Step(each, source));
+            if (source != null) taken.add(source.name());
+        }
+        return new Plan(steps,
+                from.getFields().stream().map(Schema.Field::name).filter(each -> !taken.contains(each)).toList());
     }
 
     private void count(int moreChars, long treeBytes) {

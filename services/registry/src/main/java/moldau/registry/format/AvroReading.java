@@ -49,17 +49,17 @@ final class AvroReading {
                 null);
     }
 
-    static Object read(Schema schema, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+    static Object read(AvroPlan plan, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         meter.need((long) payload.remaining() * DecodingLimits.CHAR_BYTES);
         var reading = new AvroReading(payload, spelling, meter);
         // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
-        if (schema.getType() == Schema.Type.BYTES) {
+        if (plan.type == Schema.Type.BYTES) {
             byte[] bytes = new byte[payload.remaining()];
             payload.get(payload.position(), bytes);
-            return reading.binary(schema, bytes);
+            return reading.binary(plan.schema, bytes);
         }
         try {
-            Object value = reading.value(schema, 0);
+            Object value = reading.value(plan, 0);
             if (!reading.in.isEnd()) throw new IllegalArgumentException(
                     "the data has extra bytes after the end of the value");
             return value;
@@ -70,12 +70,17 @@ final class AvroReading {
         }
     }
 
-    private Object value(Schema schema, int depth) throws IOException {
+    private void count(int depth) {
         DecodingLimits.check(depth, chars);
         if (++values > VALUES_MAX) throw new IllegalArgumentException(
                 "the data has more than " + VALUES_MAX + " values");
+    }
+
+    private Object value(AvroPlan plan, int depth) throws IOException {
+        count(depth);
+        Schema schema = plan.schema;
         meter.need(2 * PlainJson.VALUE_BYTES + (isContainer(schema) ? PlainJson.CONTAINER_BYTES : 0));
-        return switch (schema.getType()) {
+        return switch (plan.type) {
             case NULL -> null;
             case BOOLEAN -> in.readBoolean();
             case INT -> AvroTime.shown(isStandard ? null : schema.getLogicalType(), in.readInt());
@@ -85,18 +90,45 @@ final class AvroReading {
             case STRING -> string();
             case BYTES -> binary(schema, bytes(in.readLong()));
             case FIXED -> binary(schema, bytes(schema.getFixedSize()));
-            case ENUM -> counted(chosen(schema.getEnumSymbols()));
-            case UNION -> union(schema, depth + 1);
-            case ARRAY -> list(schema.getElementType(), depth + 1);
-            case MAP -> map(schema.getValueType(), depth + 1);
-            case RECORD -> {
-                var fields = new NamedRecord(schema.getFullName());
-                for (Schema.Field each : schema.getFields()) {
-                    fields.put(counted(each.name()), value(each.schema(), depth + 1));
-                }
-                yield fields;
-            }
+            case ENUM -> counted(symbol(schema));
+            case UNION -> union(plan, depth + 1);
+            case ARRAY -> list(plan.part(0), depth + 1);
+            case MAP -> map(plan.part(0), depth + 1);
+            case RECORD -> record(plan, depth + 1);
         };
+    }
+
+    private NamedRecord record(AvroPlan plan, int depth) throws IOException {
+        var fields = new NamedRecord(plan.schema.getFullName());
+        for (int i = 0; i < plan.partCount(); i++) {
+            AvroPlan field = plan.part(i);
+            if (field.isSkipped()) skip(field, depth);
+            else fields.put(counted(plan.names[i]), value(field, depth));
+        }
+        return fields;
+    }
+
+    /// Checks a value as [#value] does, without building it. The sizes with which a writer may announce the blocks of
+    /// an array are not used, because a jump would hide corrupt elements.
+    private void skip(AvroPlan plan, int depth) throws IOException {
+        count(depth);
+        switch (plan.type) {
+            case NULL -> { }
+            case BOOLEAN -> in.readBoolean();
+            case INT -> in.readInt();
+            case LONG -> in.readLong();
+            case FLOAT -> in.readFloat();
+            case DOUBLE -> in.readDouble();
+            case STRING, BYTES -> in.skipFixed(checked(in.readLong()));
+            case FIXED -> in.skipFixed(checked(plan.schema.getFixedSize()));
+            case ENUM -> symbol(plan.schema);
+            case UNION -> skip(plan.part(index(plan.partCount())), depth + 1);
+            case ARRAY -> list(plan.part(0), depth + 1);
+            case MAP -> map(plan.part(0), depth + 1);
+            case RECORD -> {
+                for (int i = 0; i < plan.partCount(); i++) skip(plan.part(i), depth + 1);
+            }
+        }
     }
 
     private static boolean isContainer(Schema schema) {
@@ -104,12 +136,15 @@ final class AvroReading {
         return type == Schema.Type.RECORD || type == Schema.Type.MAP || type == Schema.Type.ARRAY;
     }
 
-    private Object union(Schema union, int depth) throws IOException {
-        Schema branch = chosen(union.getTypes());
-        Object value = value(branch, depth);
+    private Object union(AvroPlan union, int depth) throws IOException {
+        AvroPlan chosen = union.part(index(union.partCount()));
+        Schema branch = chosen.schema;
+        Object value = value(chosen, depth);
         // Confluent's deserializer returns the value of an outermost union without its branch.
         if (isStandard) return value == null || depth == 1 ? value : Map.of(counted(branch.getFullName()), value);
-        return tellsItsBranch(union, branch, value) ? value : new NamedBranch(counted(branch.getFullName()), value);
+        // A part of a record is never encoded again, and so needs no name.
+        if (chosen.isPartial() || tellsItsBranch(union.schema, branch, value)) return value;
+        return new NamedBranch(counted(branch.getFullName()), value);
     }
 
     private boolean tellsItsBranch(Schema union, Schema branch, Object value) {
@@ -134,36 +169,51 @@ final class AvroReading {
         return name;
     }
 
-    private List<Object> list(Schema element, int depth) throws IOException {
+    private List<Object> list(AvroPlan element, int depth) throws IOException {
         var list = new ArrayList<>();
         for (long count = in.readArrayStart(); count > 0; count = in.arrayNext()) {
-            for (long i = 0; i < count; i++) list.add(value(element, depth));
+            for (long i = 0; i < count; i++) {
+                if (element.isSkipped()) skip(element, depth);
+                else list.add(value(element, depth));
+            }
         }
         return list;
     }
 
-    private Map<String, Object> map(Schema value, int depth) throws IOException {
+    private Map<String, Object> map(AvroPlan value, int depth) throws IOException {
         var map = new LinkedHashMap<String, Object>();
         for (long count = in.readMapStart(); count > 0; count = in.mapNext()) {
-            for (long i = 0; i < count; i++) map.put(string(), value(value, depth));
+            for (long i = 0; i < count; i++) {
+                String key = string();
+                if (value.isSkipped()) skip(value, depth);
+                else map.put(key, value(value, depth));
+            }
         }
         return map;
     }
 
-    private <T> T chosen(List<T> choices) throws IOException {
+    private String symbol(Schema schema) throws IOException {
+        return schema.getEnumSymbols().get(index(schema.getEnumSymbols().size()));
+    }
+
+    private int index(int choices) throws IOException {
         int index = in.readInt();
-        if (index >= 0 && index < choices.size()) return choices.get(index);
+        if (index >= 0 && index < choices) return index;
         throw new IllegalArgumentException(
-                "the data selects index " + index + ", but there are only " + choices.size() + " choices");
+                "the data selects index " + index + ", but there are only " + choices + " choices");
     }
 
     private String string() throws IOException {
         return new String(bytes(in.readLong()), StandardCharsets.UTF_8);
     }
 
-    private byte[] bytes(long length) throws IOException {
+    private int checked(long length) throws EOFException {
         if (length < 0 || length > size) throw new EOFException();
-        byte[] bytes = new byte[(int) length];
+        return (int) length;
+    }
+
+    private byte[] bytes(long length) throws IOException {
+        byte[] bytes = new byte[checked(length)];
         in.readFixed(bytes);
         return bytes;
     }

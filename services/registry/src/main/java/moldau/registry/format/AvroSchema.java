@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -155,7 +156,7 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
+    public Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
         return writer instanceof AvroSchema other && !other.whole.equals(whole)
                 ? new AvroEvolution(schema, other.schema, meter) : null;
     }
@@ -178,8 +179,9 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
-        return AvroReading.read(schema, payload, spelling, meter);
+    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
+        AvroPlan plan = AvroPlan.of(schema, wanted);
+        return payload -> AvroReading.read(plan, payload, spelling, meter);
     }
 
     @Override

@@ -20,7 +20,8 @@ final class AvroTime {
     /// @param type null for none
     /// @return the number itself if it is no time
     static Object shown(LogicalType type, long number) {
-        String name = type == null ? "" : type.getName();
+        if (type == null) return number;
+        String name = type.getName();
         try {
             if (name.equals("date")) return LocalDate.ofEpochDay(number).toString();
             if (name.startsWith("time-")) {

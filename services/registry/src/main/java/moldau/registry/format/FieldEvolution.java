@@ -8,13 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
 /// Gives a decoded value of Protobuf or JSON Schema the names and defaults of the reader's schema, at every level. No
 /// field is removed, so a renamed one has both names. What does not change is not copied. For one thread.
-final class FieldEvolution implements UnaryOperator<Object> {
+final class FieldEvolution implements Evolution {
     /// How one of the reader's fields is filled.
     ///
     /// @param source its name in the writer's schema
@@ -41,6 +41,22 @@ final class FieldEvolution implements UnaryOperator<Object> {
     public Object apply(Object value) {
         chars = 0;
         return evolved(reader, writer, value);
+    }
+
+    @Override
+    public FieldSelection withSources(FieldSelection wanted) {
+        return withSources(wanted, reader.type(), writer.type());
+    }
+
+    private static FieldSelection withSources(FieldSelection wanted, DataType to, DataType from) {
+        if (wanted.isAll() || !(to instanceof DataType.Fields record)) return FieldSelection.ALL;
+        FieldSelection all = wanted;
+        for (Step each : plan(record, from)) {
+            FieldSelection part = wanted.field(each.name);
+            if (part == null || each.source == null) continue;
+            all = all.and(withSources(part, each.wanted.type(), each.written.type()).within(each.source));
+        }
+        return all;
     }
 
     private Object evolved(Declaration wanted, Declaration written, Object value) {

@@ -19,8 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
@@ -201,11 +203,15 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
+        return payload -> read(payload, wanted, meter);
+    }
+
+    private static Object read(ByteBuffer payload, FieldSelection wanted, MemoryMeter meter) {
         byte[] json = new byte[payload.remaining()];
         payload.get(json);
         meter.need(PlainJson.treeBytes(json) + (long) json.length * DecodingLimits.CHAR_BYTES);
-        return PlainJson.read(new String(json, StandardCharsets.UTF_8));
+        return PlainJson.read(new String(json, StandardCharsets.UTF_8), wanted);
     }
 
     @Override

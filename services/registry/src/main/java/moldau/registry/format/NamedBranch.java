@@ -1,6 +1,7 @@
 package moldau.registry.format;
 
 import java.util.AbstractMap;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,11 +46,11 @@ public final class NamedBranch extends AbstractMap<String, Object> {
     }
 
     public static boolean occursIn(Object decoded) {
-        return switch (decoded) {
-            case NamedBranch _ -> true;
-            case List<?> list -> list.stream().anyMatch(NamedBranch::occursIn);
-            case Map<?, ?> map -> map.values().stream().anyMatch(NamedBranch::occursIn);
-            case null, default -> false;
-        };
+        if (decoded instanceof NamedBranch) return true;
+        Collection<?> parts = decoded instanceof Map<?, ?> map ? map.values()
+                : decoded instanceof List<?> list ? list : null;
+        if (parts == null) return false;
+        for (Object each : parts) if (occursIn(each)) return true;
+        return false;
     }
 }

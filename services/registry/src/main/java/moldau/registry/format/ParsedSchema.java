@@ -3,7 +3,8 @@ package moldau.registry.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 
 /// A parsed schema with all its references. Thread-safe.
@@ -85,13 +86,12 @@ public interface ParsedSchema {
         return declaration(message).type();
     }
 
-    /// Gives the values of another schema the field names and defaults of this one. The result is for one thread,
-    /// and takes what [#decode] gives in the plain spelling.
+    /// Gives the values of another schema the field names and defaults of this one.
     ///
     /// @param message of Protobuf; null for other formats
     /// @param meter is told what the added names and defaults take
     /// @return null if the values stay as they are
-    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
+    default Evolution evolutionFrom(ParsedSchema writer, String message, MemoryMeter meter) {
         if (writer.getClass() != getClass() || writer == this) return null;
         Declaration wanted = declaration(message);
         return wanted.type() == DataType.Simple.ANY ? null
@@ -110,7 +110,15 @@ public interface ParsedSchema {
     }
 
     /// @param meter is charged for the memory of the decoded value and of its JSON text
-    Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter);
+    default Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        return decoder(FieldSelection.ALL, spelling, meter).apply(payload);
+    }
+
+    /// Prepares to [#decode] many payloads on one thread. A payload that is corrupt in a field that is not wanted is
+    /// refused all the same.
+    ///
+    /// @param wanted all fields, unless the spelling is plain
+    Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter);
 
     /// Encodes a JSON value, as the inverse of [#decode].
     ///

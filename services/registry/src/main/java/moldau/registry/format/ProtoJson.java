@@ -39,14 +39,19 @@ final class ProtoJson {
         return bytes;
     }
 
-    static Object read(Message message, JsonFormat.TypeRegistry types, JsonSpelling spelling, MemoryMeter meter)
-            throws IOException {
+    static Object read(Message message, ProtoPlan plan, JsonFormat.TypeRegistry types, JsonSpelling spelling,
+            MemoryMeter meter) throws IOException {
         checkTypes(message);
         var text = new BoundedJson(meter);
         // Print default values too, or a search for `value.count = 0` would find nothing.
         JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
         JsonFormat.Printer spelled = spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer;
+        return plan.read(message, part -> print(part, spelled, spelling, text));
+    }
+
+    private static Object print(Message message, JsonFormat.Printer spelled, JsonSpelling spelling, BoundedJson text)
+            throws IOException {
         try {
             return text.print(spelled, message);
         } catch (DecodingLimits.Exceeded e) {

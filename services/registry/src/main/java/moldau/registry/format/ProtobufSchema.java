@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.Function;
 import moldau.registry.format.ProtoNormalForm.EnumOrder;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 
 /// A `.proto` file. What it refers to are its imports.
@@ -166,12 +168,17 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+    public Function<ByteBuffer, Object> decoder(FieldSelection wanted, JsonSpelling spelling, MemoryMeter meter) {
+        var plan = new ProtoPlan(wanted);
+        return payload -> read(payload, plan, spelling, meter);
+    }
+
+    private Object read(ByteBuffer payload, ProtoPlan plan, JsonSpelling spelling, MemoryMeter meter) {
         meter.need(ProtoJson.messageBytes(payload));
         try {
             Descriptor type = type(payload);
             DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-            return ProtoJson.read(message, types, spelling, meter);
+            return ProtoJson.read(message, plan, types, spelling, meter);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

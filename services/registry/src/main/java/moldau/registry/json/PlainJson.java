@@ -40,12 +40,17 @@ public final class PlainJson {
 
     /// @throws IllegalArgumentException if it is not one value of JSON
     public static Object read(String text) {
-        return read(STRICT, text);
+        return read(text, FieldSelection.ALL);
+    }
+
+    /// Like [#read(String)], but leaves out the fields that are not selected. They are still checked.
+    public static Object read(String text, FieldSelection wanted) {
+        return read(STRICT, text, wanted);
     }
 
     /// Like [#read], but allows Java-style comments.
     public static Object readCommented(String text) {
-        return read(COMMENTED, text);
+        return read(COMMENTED, text, FieldSelection.ALL);
     }
 
     /// Estimates the most memory that [#read] needs for this UTF-8 text, without parsing it. Depending on the number of
@@ -63,10 +68,10 @@ public final class PlainJson {
         return bytes;
     }
 
-    private static Object read(JsonFactory factory, String text) {
+    private static Object read(JsonFactory factory, String text, FieldSelection wanted) {
         try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
             if (parser.nextToken() == null) throw new IllegalArgumentException("malformed JSON: the text is empty");
-            Object value = value(parser);
+            Object value = value(parser, wanted);
             if (parser.nextToken() != null) throw new IllegalArgumentException(
                     "malformed JSON: the text contains more than one value");
             return value;
@@ -84,13 +89,19 @@ public final class PlainJson {
 
     /// Reads the value at whose start the parser is, and leaves the parser at its end.
     public static Object value(JsonParser parser) {
+        return value(parser, FieldSelection.ALL);
+    }
+
+    private static Object value(JsonParser parser, FieldSelection wanted) {
         return switch (parser.currentToken()) {
             case START_OBJECT -> {
                 var map = new LinkedHashMap<String, Object>();
                 while (parser.nextToken() != JsonToken.END_OBJECT) {
                     String name = parser.currentName();
                     parser.nextToken();
-                    map.put(name, value(parser));
+                    FieldSelection part = wanted.field(name);
+                    if (part == null) skip(parser);
+                    else map.put(name, value(parser, part));
                 }
                 yield map;
             }
@@ -105,6 +116,13 @@ public final class PlainJson {
             case VALUE_NULL -> null;
             default -> parser.getString();
         };
+    }
+
+    /// Unlike the parser's own skipping, this refuses the numbers that [#number] refuses.
+    private static void skip(JsonParser parser) {
+        if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT) number(parser.getString());
+        if (!parser.currentToken().isStructStart()) return;
+        while (!parser.nextToken().isStructEnd()) skip(parser);
     }
 
     /// As `BigDecimal` reads a number, except that `-0.0` keeps its sign.

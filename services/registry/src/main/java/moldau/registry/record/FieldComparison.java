@@ -22,6 +22,7 @@ final class FieldComparison implements Predicate<RecordFields> {
     private static final Pattern DIGIT = Pattern.compile("\\d");
     private static final int YEAR_DIGITS = 4;
     private static final BigDecimal DAYS_MAX = BigDecimal.valueOf(LocalDate.of(10_000, 1, 1).toEpochDay());
+    private static final long TIME_MAX_MS = Duration.ofDays(DAYS_MAX.longValue()).toMillis();
     private static final int INCOMPARABLE = Integer.MIN_VALUE;
 
     private final FieldPath path;
@@ -33,6 +34,8 @@ final class FieldComparison implements Predicate<RecordFields> {
     private final Duration wantedSinceMidnight;
     private final Duration wantedLength;
     private final boolean isWholeDay;
+    /// Null unless the sign is `contains`.
+    private final WordSearch contained;
     private boolean wasCompared;
     /// A value of the field that could not be compared with the wanted one.
     private Object incomparable;
@@ -51,6 +54,23 @@ final class FieldComparison implements Predicate<RecordFields> {
                 : (Duration) LogicalType.TIME_TEXT.meaningOf(wanted, null);
         this.wantedLength = (Duration) LogicalType.DURATION_TEXT.meaningOf(wanted, null);
         this.isWholeDay = wantedTime != null && TimeText.isDate((String) wanted);
+        this.contained = this.sign.equals("contains") ? new WordSearch(String.valueOf(wanted)) : null;
+    }
+
+    FieldPath path() {
+        return path;
+    }
+
+    String sign() {
+        return sign;
+    }
+
+    Object wanted() {
+        return wanted;
+    }
+
+    Instant wantedTime() {
+        return wantedTime;
     }
 
     private static Object value(String text) {
@@ -71,19 +91,28 @@ final class FieldComparison implements Predicate<RecordFields> {
 
     @Override
     public boolean test(RecordFields record) {
+        if (path.part() == FieldPath.Part.TIMESTAMP && wantedTime != null && contained == null) {
+            // An ordinary timestamp need not be written as a text and parsed again.
+            long timeMs = record.stored().timestampMs();
+            if (timeMs >= 0 && timeMs < TIME_MAX_MS) return acceptsOrder(orderOfTime(Instant.ofEpochMilli(timeMs)));
+        }
         DataType.Logical type = path.logicalTypeIn(record);
-        return path.allIn(record).stream().anyMatch(each -> accepts(each, type));
+        for (Object each : path.allIn(record)) if (accepts(each, type)) return true;
+        return false;
     }
 
     /// @param type null if the value means what it shows
     private boolean accepts(Object found, DataType.Logical type) {
         if (found == null) return wanted == null && sign.equals("=");
-        if (sign.equals("contains")) {
+        if (contained != null) {
             wasCompared = true;
-            return new WordSearch(String.valueOf(wanted)).isIn(found.toString());
+            return contained.isIn(found.toString());
         }
         int order = type == null ? order(found) : order(found, type);
-        if (order == INCOMPARABLE) return isEqualOrNot(found);
+        return order == INCOMPARABLE ? isEqualOrNot(found) : acceptsOrder(order);
+    }
+
+    private boolean acceptsOrder(int order) {
         wasCompared = true;
         return switch (sign) {
             case "=" -> order == 0;
@@ -157,14 +186,22 @@ final class FieldComparison implements Predicate<RecordFields> {
         return found instanceof String text ? TimeText.parse(text) : null;
     }
 
+    boolean hasRemark() {
+        return mayCountDays() || !wasCompared && !(wanted == null && sign.equals("="));
+    }
+
+    private boolean mayCountDays() {
+        return smallNumber != null && !hasSeenLikelyTime;
+    }
+
     /// Why none of the records so far could be compared, or why the result is doubtful; otherwise null.
     String remark() {
+        if (!hasRemark()) return null;
         String name = "“" + Printable.escape(path.toString()) + "”";
-        if (smallNumber != null && !hasSeenLikelyTime) {
+        if (mayCountDays()) {
             return name + " has numbers such as " + smallNumber + ", which were taken for seconds since 1970 because"
                     + " no schema gives their unit; if they count days, compare them with a number";
         }
-        if (wasCompared || wanted == null && sign.equals("=")) return null;
         if (incomparable == null) return "none of the records that were read has " + name;
         return name + " has values such as " + shown(incomparable) + ", which cannot be compared with " + shown(wanted);
     }

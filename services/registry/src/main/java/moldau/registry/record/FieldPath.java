@@ -11,6 +11,7 @@ import java.util.Map;
 import moldau.client.Received;
 import moldau.registry.format.DataType;
 import moldau.registry.format.TypeNames;
+import moldau.registry.json.FieldSelection;
 import moldau.wire.batch.Header;
 
 /// The name of a part of a record, as people write it in a condition, a chart or a list of columns.
@@ -23,7 +24,7 @@ import moldau.wire.batch.Header;
 /// | `header.source` | a header |
 /// | `key`, `value`, `partition`, `offset`, `_timestamp` | the record's own parts; each may begin with `_` |
 public final class FieldPath {
-    private enum Part { KEY, VALUE, HEADER, PARTITION, OFFSET, TIMESTAMP }
+    enum Part { KEY, VALUE, HEADER, PARTITION, OFFSET, TIMESTAMP }
 
     private static final Map<String, Part> OWN = Map.of(
             "key", Part.KEY, "_key", Part.KEY, "value", Part.VALUE, "_value", Part.VALUE,
@@ -33,6 +34,8 @@ public final class FieldPath {
             Map.of("key", Part.KEY, "value", Part.VALUE, "header", Part.HEADER);
 
     private static final String EACH = "*";
+    /// Below this depth, all fields of a value are decoded.
+    private static final int SELECTED_DEPTH_MAX = 16;
 
     /// What a path with `*` has found. It is a list like any other, but for a comparison, which looks at each element.
     private static final class Matches extends ArrayList<Object> {
@@ -62,16 +65,46 @@ public final class FieldPath {
         return new FieldPath(name, Part.VALUE, name);
     }
 
+    Part part() {
+        return part;
+    }
+
+    String inner() {
+        return inner;
+    }
+
+    LazyRecord.Need need() {
+        return switch (part) {
+            case KEY -> LazyRecord.Need.KEY;
+            case VALUE -> LazyRecord.Need.VALUE;
+            default -> LazyRecord.Need.NOTHING;
+        };
+    }
+
+    /// What [#in] may look at in the record's value.
+    FieldSelection selection() {
+        if (part != Part.VALUE) return FieldSelection.NONE;
+        return inner == null ? FieldSelection.ALL : selection(inner, 0);
+    }
+
+    private static FieldSelection selection(String path, int depth) {
+        int dot = path.indexOf('.');
+        String name = dot < 0 ? path : path.substring(0, dot);
+        if (name.equals(EACH) || depth == SELECTED_DEPTH_MAX) return FieldSelection.ALL;
+        FieldSelection asOneName = FieldSelection.ALL.within(path);
+        return dot < 0 ? asOneName : asOneName.and(selection(path.substring(dot + 1), depth + 1).within(name));
+    }
+
     /// The part as [moldau.registry.json.PlainJson] represents it; null if the record does not have it.
     public Object in(RecordFields fields) {
-        Received record = fields.record();
+        Received record = fields.stored();
         return switch (part) {
             case PARTITION -> BigDecimal.valueOf(record.partition());
             case OFFSET -> BigDecimal.valueOf(record.offset());
             case TIMESTAMP -> record.timestampMs() < 0 ? null : Instant.ofEpochMilli(record.timestampMs()).toString();
             case HEADER -> header(record);
-            case KEY -> inner == null ? RecordFields.text(record.key()) : within(fields.key(), inner);
-            case VALUE -> inner == null ? RecordFields.text(record.value()) : inValue(fields);
+            case KEY -> inner == null ? fields.keyText() : within(fields.key(), inner);
+            case VALUE -> inner == null ? fields.valueText() : inValue(fields);
         };
     }
 
@@ -144,7 +177,7 @@ public final class FieldPath {
     /// As [#in], but a whole key, value or header is written so that no byte of it is lost.
     Object exportedIn(RecordFields fields) {
         if (part == Part.HEADER) {
-            return fields.record().headers().stream().filter(each -> each.key().equals(inner)).findFirst()
+            return fields.stored().headers().stream().filter(each -> each.key().equals(inner)).findFirst()
                     .map(each -> each.value() == null ? "" : ExportedBytes.of(ExportedBytes.copy(each.value())))
                     .orElse(null);
         }

@@ -1,11 +1,15 @@
 package moldau.registry.record;
 
+import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import moldau.registry.format.DataType;
+import moldau.registry.format.Evolution;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.TypeNames;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 
 /// How the values of one schema are read. A decoder makes it once for each schema and Protobuf message, so whatever
@@ -15,13 +19,20 @@ public final class ReadingPlan {
     private final ParsedSchema reader;
     private final String message;
     /// Null if the values stay as they are.
-    private final UnaryOperator<Object> evolution;
+    private final Evolution evolution;
+    private final MemoryMeter meter;
+    private final Function<ByteBuffer, Object> whole;
+    /// The decoder for `selected`. A query or a search asks for the same fields of every record.
+    private Function<ByteBuffer, Object> partial;
+    private FieldSelection selected;
     private DataType type;
     private TypeNames typeNames;
 
     /// @param latest null to read by the writer's schema
     /// @param message of Protobuf; null for other formats
-    ReadingPlan(ParsedSchema writer, ParsedSchema latest, String message, MemoryMeter meter) {
+    ReadingPlan(ParsedSchema writer, ParsedSchema latest, String message, JsonSpelling spelling, MemoryMeter meter) {
+        this.meter = meter;
+        this.whole = writer.decoder(FieldSelection.ALL, spelling, meter);
         this.writer = writer;
         this.message = message;
         this.evolution = latest == null ? null : unlessTooDeep(() -> latest.evolutionFrom(writer, message, meter));
@@ -35,6 +46,25 @@ public final class ReadingPlan {
         } catch (StackOverflowError _) {
             return null;
         }
+    }
+
+    /// Decodes a value as it was written, with all that [#evolved] needs to give the wanted fields.
+    Object decode(ByteBuffer payload, FieldSelection wanted) {
+        if (wanted.isAll()) return whole.apply(payload);
+        if (wanted != selected) {
+            FieldSelection written = evolution == null ? wanted : evolution.withSources(wanted);
+            partial = writer.decoder(written, JsonSpelling.PLAIN, meter);
+            selected = wanted;
+        }
+        return partial.apply(payload);
+    }
+
+    ParsedSchema writer() {
+        return writer;
+    }
+
+    String message() {
+        return message;
     }
 
     /// The later schema by which the values are read; null if there is none.

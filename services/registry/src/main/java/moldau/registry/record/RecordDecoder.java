@@ -7,15 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Function;
 import moldau.client.Received;
 import moldau.registry.format.JsonSpelling;
-import moldau.registry.format.NamedBranch;
 import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
@@ -33,7 +33,19 @@ public final class RecordDecoder {
     private static final Duration DOUBT = Duration.ofSeconds(10);
 
     /// @param guid null if the record names an id
-    private record Named(String subject, int id, UUID guid) {
+    private record Named(String topic, SchemaMark part, int id, UUID guid) {
+        // These two run for each record, and the generated ones are slow without the optimizing compiler.
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Named it && id == it.id && part == it.part && Objects.equals(topic, it.topic)
+                    && Objects.equals(guid, it.guid);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (id + Objects.hashCode(guid)) + Objects.hashCode(topic);
+        }
+
         @Override
         public String toString() {
             return guid == null ? Integer.toString(id) : guid.toString();
@@ -48,7 +60,18 @@ public final class RecordDecoder {
     }
 
     /// @param message of Protobuf; null for other formats
-    private record Planned(Named schema, String message, boolean isByLatest) {}
+    private record Planned(Named schema, String message, boolean isByLatest) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Planned it && schema.equals(it.schema) && Objects.equals(message, it.message)
+                    && isByLatest == it.isByLatest;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * schema.hashCode() + Objects.hashCode(message);
+        }
+    }
 
     private final RegistryClient registry;
     private final JsonSpelling spelling;
@@ -93,18 +116,20 @@ public final class RecordDecoder {
 
     /// @return null if there is nothing to decode
     public Decoded key(Received record) {
-        return decode(record, record.key(), SchemaMark.KEY, keyAs, null);
+        return decode(record, record.key(), SchemaMark.KEY, keyAs, null, FieldSelection.ALL);
     }
 
     /// @return null if there is nothing to decode
     public Decoded value(Received record) {
-        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null);
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null, FieldSelection.ALL);
     }
 
     /// As [#value], for a reader of its fields: an older value comes also as [Decoded.Text#evolved].
-    public Decoded valueBy(LatestSchemas latest, Received record) {
+    ///
+    /// @param wanted the fields that are decoded of a value with a schema; the same object for all records, or all
+    public Decoded valueBy(LatestSchemas latest, Received record, FieldSelection wanted) {
         assert spelling == JsonSpelling.PLAIN : spelling;
-        return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest);
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest, wanted);
     }
 
     /// The schema of the key or value that was decoded last; null if there is none.
@@ -143,7 +168,8 @@ public final class RecordDecoder {
     }
 
     /// @param latest null to read only by the writer's schema
-    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest) {
+    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest,
+            FieldSelection wanted) {
         lastSchema = null;
         lastReaderSchema = null;
         lastMessage = null;
@@ -161,31 +187,25 @@ public final class RecordDecoder {
         if (header != null && header.hasRemaining()) {
             payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
         }
-        var named = new Named(part.subject(record.topic()), id, guid);
+        var named = new Named(record.topic(), part, id, guid);
         Found found = find(named);
         if (lastSchema == null) return found.failure;
         try {
             lastMessage = lastSchema.messageOf(payload);
             ReadingPlan plan = plan(named, latest, record.topic());
             if (plan == null) return silence.failure;
-            Object value = lastSchema.decode(payload, spelling, meter);
-            Decoded.Text written = text(value, found.type, id, plan);
+            var written = new Decoded.Text(plan.decode(payload, wanted), found.type, id, plan);
             if (plan.reader() == null || !written.isStructure()) return written;
             lastReaderSchema = plan.reader();
             // The evolved value is a second tree and a second text.
-            meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
-            Object evolved = plan.evolved(value);
-            return evolved == value ? written : new Decoded.Text(written.text(), found.type, id, true,
-                    written.searched(), text(evolved, found.type, id, plan), value, plan);
+            if (meter != MemoryMeter.UNLIMITED) {
+                meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
+            }
+            written.evolve();
+            return written;
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
         }
-    }
-
-    private Decoded.Text text(Object value, String format, int id, ReadingPlan plan) {
-        String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
-        return new Decoded.Text(text, format, id, value instanceof Map || value instanceof List,
-                NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text, null, value, plan);
     }
 
     /// Returns the plan for [#lastSchema], or null if the registry is unavailable, with the failure in `silence`.
@@ -195,7 +215,7 @@ public final class RecordDecoder {
         ReadingPlan plan = kept == null ? null : kept.get();
         if (plan != null || latest != null && silence != null && silence.isFailing()) return plan;
         try {
-            plan = new ReadingPlan(lastSchema, latest == null ? null : latest.of(topic), lastMessage, meter);
+            plan = new ReadingPlan(lastSchema, latest == null ? null : latest.of(topic), lastMessage, spelling, meter);
             if (plans.size() == PLANS_MAX) plans.clear();
             plans.put(key, new SoftReference<>(plan));
         } catch (RegistryError e) {
@@ -211,7 +231,7 @@ public final class RecordDecoder {
         if (lastSchema != null || found != null && found.isFailing()) return found;
         if (silence != null && silence.isFailing()) return silence;
         try {
-            SchemaDefinition definition = named.guid == null ? registry.byId(named.id, named.subject)
+            SchemaDefinition definition = named.guid == null ? registry.byId(named.id, named.part.subject(named.topic))
                     : registry.byGuid(named.guid);
             lastSchema = registry.parse(definition, SubjectNames.USUAL_CONTEXT);
             found = new Found(new SoftReference<>(lastSchema), definition.type(), null, 0);

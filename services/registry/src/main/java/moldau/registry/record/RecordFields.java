@@ -17,7 +17,7 @@ public final class RecordFields {
     private static final int PATH_CHARS_MAX = 200;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
 
-    private final Received record;
+    private final Received stored;
     private final MemoryMeter meter;
     private Object key = UNPARSED;
     private Object value = UNPARSED;
@@ -25,8 +25,9 @@ public final class RecordFields {
     /// The decoded key and value. Each is null unless it was decoded.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
+    /// See [#record]; null until it is needed.
+    private Received searchable;
 
-    /// @param record as [RecordDecoder#searchable] returns it
     public RecordFields(Received record) {
         this(record, MemoryMeter.UNLIMITED);
     }
@@ -34,25 +35,30 @@ public final class RecordFields {
     /// @param meter is charged for the memory of parsing
     public RecordFields(Received record, MemoryMeter meter) {
         this.meter = meter;
-        this.record = record;
+        this.stored = record;
     }
 
-    /// The record with what was decoded of its key and value.
-    public static RecordFields of(Received record, Decoded key, Decoded value, MemoryMeter meter) {
-        var fields = new RecordFields(RecordDecoder.searchable(record, key, value), meter);
-        fields.decodedKey = key instanceof Decoded.Text it ? it : null;
-        fields.decodedValue = value instanceof Decoded.Text it ? it : null;
-        return fields;
+    void setKey(Decoded.Text decoded) {
+        decodedKey = decoded;
+        key = UNPARSED;
+        searchable = null;
+    }
+
+    void setValue(Decoded.Text decoded) {
+        decodedValue = decoded;
+        value = UNPARSED;
+        writtenValue = UNPARSED;
+        searchable = null;
     }
 
     /// Returns the key in a form that encodes to the same bytes again, which includes the names of union branches.
     byte[] exactKey() {
-        return decodedKey == null ? record.key() : decodedKey.text().getBytes(StandardCharsets.UTF_8);
+        return decodedKey == null ? stored.key() : decodedKey.text().getBytes(StandardCharsets.UTF_8);
     }
 
     /// Like [#exactKey], for the value.
     byte[] exactValue() {
-        return decodedValue == null ? record.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
+        return decodedValue == null ? stored.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
     }
 
     /// As [#exactValue], by the reader's schema, with which an import encodes it.
@@ -78,28 +84,39 @@ public final class RecordFields {
         return decoded == null || decoded.plan() == null ? null : decoded.forFields();
     }
 
+    /// The record with text in the place of what was decoded, as conditions see it.
     public Received record() {
-        return record;
+        if (searchable == null) searchable = RecordDecoder.searchable(stored, decodedKey, decodedValue);
+        return searchable;
+    }
+
+    Received stored() {
+        return stored;
+    }
+
+    String keyText() {
+        return decodedKey == null ? text(stored.key()) : decodedKey.searched();
+    }
+
+    String valueText() {
+        return decodedValue == null ? text(stored.value()) : decodedValue.searched();
     }
 
     /// The key as an object or a list; null if it is neither.
     Object key() {
-        if (key == UNPARSED) key = structure(record.key());
+        if (key == UNPARSED) key = structure(decodedKey, stored.key());
         return key;
     }
 
     /// The value as an object or a list, by the reader's schema; null if it is neither.
     Object value() {
-        if (value == UNPARSED) {
-            value = structure(hasEvolved() ? decodedValue.evolved().searched().getBytes(StandardCharsets.UTF_8)
-                    : record.value());
-        }
+        if (value == UNPARSED) value = structure(hasEvolved() ? decodedValue.evolved() : decodedValue, stored.value());
         return value;
     }
 
     /// As [#value], by the writer's schema; null if that is the reader's.
     Object writtenValue() {
-        if (writtenValue == UNPARSED) writtenValue = hasEvolved() ? structure(record.value()) : null;
+        if (writtenValue == UNPARSED) writtenValue = hasEvolved() ? structure(decodedValue, null) : null;
         return writtenValue;
     }
 
@@ -139,11 +156,12 @@ public final class RecordFields {
     }
 
     /// Bytes that are not UTF-8 become replacement characters.
-    static String text(byte[] bytes) {
+    private static String text(byte[] bytes) {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private Object structure(byte[] bytes) {
+    private Object structure(Decoded.Text decoded, byte[] otherwise) {
+        byte[] bytes = decoded == null ? otherwise : decoded.searched().getBytes(StandardCharsets.UTF_8);
         String text = bytes == null ? "" : text(bytes).stripLeading();
         if (!text.startsWith("{") && !text.startsWith("[")) return null;
         meter.need(PlainJson.treeBytes(bytes));

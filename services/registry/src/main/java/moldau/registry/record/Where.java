@@ -1,13 +1,16 @@
 package moldau.registry.record;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.client.Received;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.PlainJson;
 
 /// Which records are looked for: words or comparisons, joined by `and` and `or`. For one thread.
@@ -32,9 +35,13 @@ public final class Where implements Predicate<Received> {
     private static final Pattern LONE_NAME = Pattern.compile("(key|value|header)\\..*|key|value|header");
     private static final int NAMES_SUGGESTED = 12;
 
-    /// A record is wanted if it passes all tests of one of these lists.
-    private final List<List<Predicate<RecordFields>>> alternatives = new ArrayList<>();
+    private record Test(LazyRecord.Need need, Predicate<RecordFields> predicate) {}
+
+    /// A record is wanted if it passes all tests of one of these lists. The cheapest come first.
+    private final List<Test[]> alternatives = new ArrayList<>();
     private final List<FieldComparison> comparisons = new ArrayList<>();
+    /// What the tests look at in a value.
+    private FieldSelection used = FieldSelection.NONE;
     private boolean hasSeenRecord;
     private List<String> someNames = List.of();
 
@@ -42,7 +49,11 @@ public final class Where implements Predicate<Received> {
         List<String> parts = split(text, "or");
         // Between plain words, "or" is one of the words that are looked for.
         if (parts.stream().noneMatch(each -> COMPARISON.matcher(each).matches())) parts = List.of(text);
-        for (String each : parts) alternatives.add(split(each, "and").stream().map(this::test).toList());
+        for (String each : parts) {
+            alternatives.add(split(each, "and").stream().map(this::test).sorted(Comparator.comparing(Test::need))
+                    .toArray(Test[]::new));
+        }
+        alternatives.sort(Comparator.comparing(tests -> tests[tests.length - 1].need));
     }
 
     /// @param text empty for all records
@@ -81,15 +92,16 @@ public final class Where implements Predicate<Received> {
         return parts;
     }
 
-    private Predicate<RecordFields> test(String part) {
-        if (part.isEmpty()) return _ -> true;
+    private Test test(String part) {
+        if (part.isEmpty()) return new Test(LazyRecord.Need.NOTHING, _ -> true);
         Matcher found = COMPARISON.matcher(part);
         if (found.matches()) {
             String name = found.group(1);
             FieldPath path = name.startsWith("`")
                     ? FieldPath.ofValue(name.substring(1, name.length() - 1)) : FieldPath.of(name);
             comparisons.add(new FieldComparison(path, found.group(found.group(2) == null ? 3 : 2), found.group(4)));
-            return comparisons.getLast();
+            used = used.and(path.selection());
+            return new Test(path.need(), comparisons.getLast());
         }
         if (OTHER_SYNTAX.matcher(part).matches()) {
             throw new IllegalArgumentException("“" + part + "” is not understood: compare a field using =, !=, <, <=,"
@@ -100,8 +112,8 @@ public final class Where implements Predicate<Received> {
             throw new IllegalArgumentException("“" + part + "” needs a comparison, such as = or contains");
         }
         var word = new WordSearch(unquoted(part));
-        return fields -> word.isIn(RecordFields.text(fields.record().key()))
-                || word.isIn(RecordFields.text(fields.record().value()));
+        used = FieldSelection.ALL;
+        return new Test(LazyRecord.Need.BOTH, fields -> word.isIn(fields.keyText()) || word.isIn(fields.valueText()));
     }
 
     private static String unquoted(String part) {
@@ -118,18 +130,40 @@ public final class Where implements Predicate<Received> {
     }
 
     public boolean matches(RecordFields record) {
-        if (!comparisons.isEmpty() && someNames.isEmpty()) {
-            someNames = record.paths(NAMES_SUGGESTED);
-        }
+        return matches(new LazyRecord(record));
+    }
+
+    /// Decodes no more of the record than the answer needs.
+    public boolean matches(LazyRecord record) {
         hasSeenRecord = true;
         boolean isWanted = false;
-        // Every test sees every record, because a comparison that was skipped would think that its field is missing.
-        for (List<Predicate<RecordFields>> tests : alternatives) {
-            boolean passesAll = true;
-            for (Predicate<RecordFields> each : tests) passesAll &= each.test(record);
-            isWanted |= passesAll;
+        for (Test[] tests : alternatives) {
+            boolean mayPass = !isWanted;
+            for (Test each : tests) {
+                // A comparison sees every record until it has found its field, or it would report it as missing.
+                if (mayPass || hasRemark(each)) mayPass &= each.predicate.test(record.with(each.need, used));
+                if (someNames.isEmpty() && hasRemark(each)) someNames = record.whole().paths(NAMES_SUGGESTED);
+            }
+            isWanted |= mayPass;
         }
         return isWanted;
+    }
+
+    private static boolean hasRemark(Test test) {
+        return test.predicate instanceof FieldComparison comparison && comparison.hasRemark();
+    }
+
+    public SearchBounds bounds() {
+        return new SearchBounds(comparisonsByAlternative());
+    }
+
+    public LikelyKeys likelyKeys() {
+        return new LikelyKeys(comparisonsByAlternative());
+    }
+
+    private List<List<FieldComparison>> comparisonsByAlternative() {
+        return alternatives.stream().map(tests -> Stream.of(tests).map(Test::predicate)
+                .filter(FieldComparison.class::isInstance).map(FieldComparison.class::cast).toList()).toList();
     }
 
     /// A sentence about the comparisons that could not be made with any record so far; empty if there are none.

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.registry.format.DataType;
+import moldau.registry.json.FieldSelection;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -44,6 +45,13 @@ final class FieldReader {
     private boolean needsColumn(String name) {
         if (expected != null) return !expected.contains(name);
         return wantedInAnyCase.contains(name) && !positions.containsKey(name) && !known.has(name);
+    }
+
+    /// What has to be decoded of a value with a schema.
+    FieldSelection selection() {
+        if (expected != null) return FieldSelection.ALL;
+        return wanted.stream().filter(each -> each.own() == null).map(it -> it.type().selection().within(it.name()))
+                .reduce(FieldSelection.NONE, FieldSelection::and);
     }
 
     boolean wantsAny() {

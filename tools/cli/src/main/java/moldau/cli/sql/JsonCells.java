@@ -191,7 +191,7 @@ final class JsonCells {
             in.nextToken();
             StructType.Member member = type.members().get(name);
             if (member == null) {
-                fits = false;
+                fits &= type.selection().field(name) == null;
             } else if (!written.get(member.position())) {
                 written.set(member.position());
                 fits &= copy(in, member.type(), declared.field(name), out.writeName(member.name()));

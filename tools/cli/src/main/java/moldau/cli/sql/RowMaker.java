@@ -11,6 +11,7 @@ import moldau.client.Received;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.registry.format.DataType;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
@@ -27,6 +28,7 @@ final class RowMaker {
     private final boolean wantsFields;
     private final boolean needsOnlyFields;
     private final FieldReader fields;
+    private final FieldSelection selection;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
     private final RecordTypes types;
@@ -44,6 +46,7 @@ final class RowMaker {
         this.needsOnlyFields = (mayBeJson || !wantsFields)
                 && Arrays.stream(own).noneMatch(each -> each == Own.KEY || each == Own.VALUE || each == Own.HEADERS);
         this.fields = fields;
+        this.selection = fields.selection();
         this.timesMs = timesMs;
         this.decoder = decoder;
     }
@@ -121,7 +124,7 @@ final class RowMaker {
         boolean mayBeEncoded = length == 0 || bytes[from] != '{' || at.headerCount() > 0;
         if (decoder.valueAs() == ReadAs.SCHEMA || decoder.valueAs() == ReadAs.AUTO && mayBeEncoded) {
             Received record = Shape.RECEIVED.of(partition, batch, at);
-            if (answered(decoder.valueBy(types.latest, record), length) instanceof Decoded.Text decoded) {
+            if (answered(decoder.valueBy(types.latest, record, selection), length) instanceof Decoded.Text decoded) {
                 return readDecoded(decoded, cells);
             }
             if (decoder.valueAs() == ReadAs.SCHEMA) return false;

@@ -2,6 +2,7 @@ package moldau.cli.sql;
 
 import java.math.BigDecimal;
 import java.util.function.Predicate;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.PlainJson;
 import org.duckdb.DuckDBColumnType;
 
@@ -19,6 +20,11 @@ sealed interface SqlType permits ColumnType, SqlType.Decimal, SqlType.ListOf, Sq
     /// Returns the SQL expression that converts a column from its [#carrier] type to this type.
     default String converted(String carrier) {
         return "from_json_strict(" + carrier + ", " + LockedDatabase.literal(PlainJson.write(sql())) + ")";
+    }
+
+    /// What has to be decoded of a value of this type.
+    default FieldSelection selection() {
+        return FieldSelection.ALL;
     }
 
     /// Whether it is a struct, a list or a map.

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import moldau.registry.json.FieldSelection;
 
 /// The type of a nested record.
 final class StructType implements SqlType {
@@ -17,13 +18,31 @@ final class StructType implements SqlType {
     private final Map<String, SqlType> fields;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final int size;
+    private final FieldSelection selection;
 
     /// @param fields by their names in the record; the caller does not change the map any more
     StructType(Map<String, SqlType> fields) {
+        this(fields, FieldSelection.ALL);
+    }
+
+    private StructType(Map<String, SqlType> fields, FieldSelection selection) {
+        this.selection = selection;
         this.fields = fields;
         var taken = new HashSet<String>();
         fields.forEach((name, type) -> members.put(name, new Member(members.size(), freeName(name, taken), type)));
         size = fields.values().stream().mapToInt(SqlType::size).sum();
+    }
+
+    /// A struct that shows these fields of a record, and ignores the others.
+    static StructType partial(Map<String, SqlType> fields) {
+        return new StructType(fields, fields.entrySet().stream()
+                .map(it -> it.getValue().selection().within(it.getKey()))
+                .reduce(FieldSelection.NONE, FieldSelection::and));
+    }
+
+    @Override
+    public FieldSelection selection() {
+        return selection;
     }
 
     /// Names in SQL ignore letter case, and names in JSON do not. So a field gets underscores until its name is free.

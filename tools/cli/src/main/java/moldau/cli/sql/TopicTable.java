@@ -141,9 +141,11 @@ final class TopicTable {
         viewColumns.clear();
         DataType declared = types.declared();
         var taken = new HashSet<String>();
+        var pruning = new StructPruning(query);
         for (Column each : columns.fix()) {
             String name = StructType.freeName(each.name(), taken);
-            names.put(each.own() == null ? views.of(each, name, declared.field(each.name())) : each, name);
+            DataType type = declared.field(each.name());
+            names.put(each.own() == null ? pruning.of(views.of(each, name, type), name, type) : each, name);
         }
         List<Column> all = List.copyOf(names.keySet());
         Set<String> fields =

@@ -22,6 +22,7 @@ import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.registry.record.SearchBounds;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
 
@@ -147,11 +148,15 @@ public final class Consume {
             if (to != null && span.from() instanceof Span.Point.At(long asked)) {
                 from.forEach((each, first) -> reading.explainDeleted(each, asked, first));
             }
-            if (to != null) from.entrySet().removeIf(each -> each.getValue() >= to.get(each.getKey()));
+            // A reader that commits must arrive at the same offsets with and without a condition.
+            SearchBounds bounds = commits ? null : reading.printer.bounds();
+            Map<TopicPartition, Long> starts = bounds == null ? from : bounds.starts(admin, from, ends);
+            if (to != null && bounds != null) to.replaceAll(bounds::end);
+            if (to != null) from.keySet().removeIf(each -> starts.get(each) >= to.get(each));
             if (from.isEmpty()) return;
             consumer.assign(from.keySet());
             // What is not written yet is waited for: a broker refuses to be read from there.
-            from.forEach((each, offset) -> consumer.seek(each, Math.min(offset, ends.get(each))));
+            for (TopicPartition each : from.keySet()) consumer.seek(each, Math.min(starts.get(each), ends.get(each)));
             reading.from(from);
             from.forEach((each, offset) -> {
                 long end = ends.get(each);
@@ -301,12 +306,18 @@ public final class Consume {
         private void print(Consumer consumer, List<Received> records, Map<TopicPartition, Long> to) {
             // What was read and not printed is the next reader's.
             Map<TopicPartition, Long> unprinted = new TreeMap<>();
+            TopicPartition at = null;
+            long first = 0;
+            long end = 0;
             try {
                 for (Received each : records) {
-                    var at = new TopicPartition(each.topic(), each.partition());
-                    if (each.offset() < from.getOrDefault(at, 0L)) continue;
-                    boolean isWanted = to == null || each.offset() < to.getOrDefault(at, 0L);
-                    if (isWanted && left > 0) {
+                    if (at == null || at.partition() != each.partition() || !at.topic().equals(each.topic())) {
+                        at = new TopicPartition(each.topic(), each.partition());
+                        first = from.getOrDefault(at, 0L);
+                        end = to == null ? Long.MAX_VALUE : to.getOrDefault(at, 0L);
+                    }
+                    if (each.offset() < first) continue;
+                    if (each.offset() < end && left > 0) {
                         if (print(consumer, each, records)) left--;
                     } else {
                         unprinted.putIfAbsent(at, each.offset());

@@ -9,23 +9,26 @@ import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
+import moldau.registry.json.FieldSelection;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.LatestSchemas;
+import moldau.registry.record.LazyRecord;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
+import moldau.registry.record.SearchBounds;
 import moldau.registry.record.Where;
 import moldau.registry.rest.RegistryClient;
 
 /// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. The filter always sees decoded records, but
 /// they are printed in decoded form only on request.
-final class Decoding {
+final class Decoding implements LazyRecord.Parts {
     /// Limits the warnings about undecodable records, because a topic in another format would cause one per record.
     private static final int WARNINGS_MAX = 10;
 
     /// @param isKeyJson whether the key was decoded to an object or a list; so with `isValueJson`
-    /// @param fields null if nothing was decoded
+    /// @param fields null unless the record becomes a row of a table
     record Printed(Received record, boolean isKeyJson, boolean isValueJson, RecordFields fields) {}
 
     /// Whether records are only searched, or also printed as they are, decoded, or as rows of a table.
@@ -90,25 +93,33 @@ final class Decoding {
         ReadAs keyAs = choices.key(record.topic());
         ReadAs valueAs = choices.value(record.topic());
         decoder.readAs(keyAs, valueAs);
-        boolean printsKey = decodes || keyAs != null;
-        boolean printsValue = decodes || valueAs != null;
-        Decoded key = printsKey || isSearch ? checked(decoder.key(record), record, "key") : null;
-        Decoded value = printsValue || isSearch ? checked(value(record), record, "value") : null;
-        RecordFields fields = RecordFields.of(record, key, value, MemoryMeter.UNLIMITED);
-        if (!wanted.matches(fields)) return null;
-        if (!printsKey) key = null;
-        if (!printsValue) value = null;
+        var lazy = new LazyRecord(record, this, MemoryMeter.UNLIMITED);
+        if (!wanted.matches(lazy)) return null;
+        Decoded key = decodes || keyAs != null ? lazy.key() : null;
+        Decoded value = decodes || valueAs != null ? lazy.value() : null;
+        RecordFields fields = use == Use.TABLE ? lazy.whole() : null;
         return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), fields);
     }
 
-    private Decoded value(Received record) {
-        if (latest == null) return decoder.value(record);
-        Decoded value = decoder.valueBy(latest, record);
+    /// Where the records that match `--where` can be; null without that option.
+    SearchBounds bounds() {
+        return isSearch ? wanted.bounds() : null;
+    }
+
+    @Override
+    public Decoded key(Received record) {
+        return checked(decoder.key(record), record, "key");
+    }
+
+    @Override
+    public Decoded value(Received record, FieldSelection fields) {
+        if (latest == null) return checked(decoder.value(record), record, "value");
+        Decoded value = decoder.valueBy(latest, record, fields);
         if (!hasExplainedSchema && latest.remark() != null) {
             hasExplainedSchema = true;
             err.println("% " + latest.remark());
         }
-        return value;
+        return checked(value, record, "value");
     }
 
     /// Says once why a comparison could not be made with any record so far, if that is so.

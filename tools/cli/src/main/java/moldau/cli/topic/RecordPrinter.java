@@ -7,6 +7,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
+import moldau.registry.record.SearchBounds;
 import moldau.wire.batch.Header;
 
 /// Prints the records that `moldau consume` reads: their values, by a format, as JSON or as CSV.
@@ -43,6 +44,11 @@ final class RecordPrinter {
         if (given.has("--columns") && !layouts.contains("csv")) {
             throw given.grammar().misused("--columns has no effect without -o csv");
         }
+    }
+
+    /// See [Decoding#bounds].
+    SearchBounds bounds() {
+        return decoding.bounds();
     }
 
     /// Prints a record, or returns false if `--where` filters it out.

@@ -20,6 +20,8 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
 
 /// A node in this process, and the commands, routes and clients by which values go in and out of it.
@@ -67,8 +69,16 @@ final class Ways implements AutoCloseable {
     }
 
     void write(String topic, List<byte[]> values) {
+        write(values.stream().map(each -> Event.of(topic, null, each)).toList());
+    }
+
+    RegistryClient registry() {
+        return new RegistryClient(new RemoteRegistry(server.consoleAddress().orElseThrow()));
+    }
+
+    void write(List<Event> events) {
         try (Producer producer = Producer.open(server.clientSettings())) {
-            var sent = values.stream().map(each -> producer.send(Event.of(topic, null, each))).toList();
+            var sent = events.stream().map(producer::send).toList();
             producer.flush();
             sent.forEach(CompletableFuture::join);
         }
