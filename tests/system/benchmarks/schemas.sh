@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Reads Avro records three times: `sum` adds up a field of Debezium's changes with `moldau sql`, and `search` looks for
-# one key with `moldau consume --where`. BASELINE may name the `moldau` of another release, which then takes turns with
-# this one. Needs GNU time.
+# one key with `moldau consume --where`. PREVIOUS can name the directory of a built earlier release, which then takes
+# turns with this one. Needs GNU time.
 #
 #   tests/system/benchmarks/schemas.sh sum|search [RECORDS [PORT]]
 set -euo pipefail
@@ -26,7 +26,7 @@ esac
 # The first schema of a new cluster has the id 1.
 "$moldau" run "$root/tests/system/benchmarks/SchemaLoad.java" "$MOLDAU_BROKERS" "$topic" 1 "$records"
 
-commands=("$moldau" ${BASELINE:+"$BASELINE"})
+commands=("$moldau" ${PREVIOUS:+"$PREVIOUS/moldau"})
 # The first query of an installation unpacks DuckDB.
 for each in "${commands[@]}"; do "$each" sql 'select 1' > /dev/null; done
 for _ in 1 2 3; do

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.registry.format.DataType;
+import moldau.registry.format.NamedBranch;
 import moldau.registry.json.FieldSelection;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -63,6 +64,26 @@ final class FieldReader {
     boolean read(byte[] json, int from, int length, DataType declared, Object[] cells) {
         boolean mayScan = declared == DataType.Simple.ANY || !hasMixedColumn;
         return mayScan && scan(json, from, length, cells) || parse(json, from, length, declared, cells);
+    }
+
+    /// The fast path for a value that was decoded with a schema.
+    ///
+    /// @return false if the record needs [#read]; all cells are then null
+    boolean take(Object decoded, Object[] cells) {
+        if (!(decoded instanceof Map<?, ?> fields) || decoded instanceof NamedBranch) return false;
+        for (var each : fields.entrySet()) {
+            if (take((String) each.getKey(), each.getValue(), cells)) continue;
+            Arrays.fill(cells, null);
+            return false;
+        }
+        return true;
+    }
+
+    private boolean take(String name, Object value, Object[] cells) {
+        Integer position = positions.get(name);
+        if (position == null || value == null) return !needsColumn(name);
+        cells[position] = DecodedCells.of(value, wanted.get(position).type());
+        return cells[position] != null;
     }
 
     /// @return false if the record needs [#parse]; all cells are then null

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import moldau.registry.format.DataType;
 import moldau.registry.format.NamedRecord;
 import moldau.registry.format.ParsedSchema;
@@ -25,7 +26,9 @@ final class RecordTypes {
     private record Source(ParsedSchema writer, ParsedSchema reader, String message) {}
 
     /// A value as the columns read it.
-    record Typed(String json, DataType type) {}
+    ///
+    /// @param tree null without a schema
+    record Typed(Object tree, Supplier<String> json, DataType type) {}
 
     private record Known(DataType type, TypeNames names) {}
 
@@ -50,14 +53,17 @@ final class RecordTypes {
 
     /// @param value that the decoder has just read
     Typed of(Decoded.Text value, RecordDecoder decoder) {
-        if (decoder.lastSchema() == null) return new Typed(value.searched(), DataType.Simple.ANY);
+        if (decoder.lastSchema() == null) return new Typed(null, value::searched, DataType.Simple.ANY);
         if (types.size() > KEPT_MAX) types.clear();
         var source = new Source(decoder.lastSchema(), decoder.lastReaderSchema(), decoder.lastMessage());
         Known known = types.computeIfAbsent(source, _ -> declare(source, value));
         boolean namesWhole = namesAllTypes || hasAlikeRecords;
-        return new Typed(value.isStructure() && (namesWhole || known.names.occurs())
-                ? PlainJson.write(known.names.addedTo(value.forFields().tree(), namesWhole))
-                : value.forFields().searched(), known.type);
+        Decoded.Text read = value.forFields();
+        if (!value.isStructure() || !namesWhole && !known.names.occurs()) {
+            return new Typed(read.tree(), read::searched, known.type);
+        }
+        Object named = known.names.addedTo(read.tree(), namesWhole);
+        return new Typed(named, () -> PlainJson.write(named), known.type);
     }
 
     private synchronized Known declare(Source source, Decoded.Text first) {

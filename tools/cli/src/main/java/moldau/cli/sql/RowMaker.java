@@ -28,7 +28,7 @@ final class RowMaker {
     private final boolean wantsFields;
     private final boolean needsOnlyFields;
     private final FieldReader fields;
-    private final FieldSelection selection;
+    private FieldSelection selection;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
     private final RecordTypes types;
@@ -49,6 +49,12 @@ final class RowMaker {
         this.selection = fields.selection();
         this.timesMs = timesMs;
         this.decoder = decoder;
+    }
+
+    /// Overrides which fields are decoded of values with a schema. The cells of other fields then mean nothing.
+    RowMaker decoding(FieldSelection only) {
+        selection = only;
+        return this;
     }
 
     /// Whether [#scan] can make rows, because the query uses neither keys, headers nor whole values.
@@ -134,7 +140,8 @@ final class RowMaker {
 
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
         RecordTypes.Typed value = types.of(decoded, decoder);
-        byte[] json = utf8(value.json());
+        if (fields.take(value.tree(), cells)) return true;
+        byte[] json = utf8(value.json().get());
         return fields.read(json, 0, json.length, value.type(), cells);
     }
 

@@ -44,6 +44,14 @@ final class StructPruning {
         };
     }
 
+    /// The outermost fields that the query can reach.
+    FieldSelection columns() {
+        List<String> names = paths.stream().flatMap(List::stream).distinct().toList();
+        // Underscores may have been added to a field's name to make it unique.
+        if (mayUseUnnamed || names.stream().anyMatch(each -> each.endsWith("_"))) return FieldSelection.ALL;
+        return names.stream().map(FieldSelection.ALL::within).reduce(FieldSelection.NONE, FieldSelection::and);
+    }
+
     /// @param name of the column in SQL
     TopicColumns.Column of(TopicColumns.Column column, String name, DataType declared) {
         if (mayUseUnnamed) return column;

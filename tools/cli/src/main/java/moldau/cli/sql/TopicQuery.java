@@ -199,7 +199,7 @@ final class TopicQuery {
             String topic = topic(places, topics, query);
             if (topic == null) continue;
             var bounds = new ScanBounds(database, query, places);
-            tables.add(new TopicTable(source, topic, bounds, typing, asksForTypeNames()));
+            tables.add(new TopicTable(source, topic, bounds, new StructPruning(query), typing, asksForTypeNames()));
             if (typing.surveyed.contains(topic)) tables.getLast().survey();
         }
         return tables;

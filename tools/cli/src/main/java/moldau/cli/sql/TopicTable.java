@@ -20,6 +20,7 @@ import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
+import moldau.registry.json.FieldSelection;
 import org.duckdb.DuckDBFunctions;
 
 /// One topic as a view in DuckDB, with the records that were committed when the query began.
@@ -35,6 +36,7 @@ final class TopicTable {
     private final List<Slice> slices;
     private final List<Slice> undecided;
     private final RecordTypes types;
+    private final StructPruning pruning;
     /// The SQL name of each column in the most recently created view.
     private final Map<Column, String> names = new LinkedHashMap<>();
     private final List<NameScope.Named> viewColumns = new ArrayList<>();
@@ -43,7 +45,9 @@ final class TopicTable {
     private ColumnViews views;
 
     /// @param namesAllTypes whether the query asks for the names of the records' types
-    TopicTable(TopicSource source, String topic, ScanBounds bounds, Typing typing, boolean namesAllTypes) {
+    TopicTable(TopicSource source, String topic, ScanBounds bounds, StructPruning pruning, Typing typing,
+            boolean namesAllTypes) {
+        this.pruning = pruning;
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
@@ -82,8 +86,8 @@ final class TopicTable {
 
     private void learnSample() {
         // Infer the columns from a few records first, so that most of the sample can then take the fast path.
-        learn(firstOfSample(), columns, types);
-        learn(sample, columns, types);
+        learn(firstOfSample(), columns, types, FieldSelection.ALL);
+        learn(sample, columns, types, pruning.columns());
     }
 
     /// The type that the sample's values of a field would have without a schema. It shows whether strings are times.
@@ -93,8 +97,11 @@ final class TopicTable {
         return sampledTypes.computeIfAbsent(path, _ -> {
             TopicColumns found = source.columns(topic, Set.of(path.getFirst()), ScriptRelease.LATER);
             var itsTypes = new RecordTypes(topic, found, types.latest, false);
-            learn(firstOfSample(), found, itsTypes);
-            if (!(found.typeAt(path) instanceof ColumnType type && type.isText())) learn(sample, found, itsTypes);
+            FieldSelection column = FieldSelection.ALL.within(path.getFirst());
+            learn(firstOfSample(), found, itsTypes, column);
+            if (!(found.typeAt(path) instanceof ColumnType type && type.isText())) {
+                learn(sample, found, itsTypes, column);
+            }
             return found.typeAt(path);
         });
     }
@@ -110,7 +117,7 @@ final class TopicTable {
 
     /// Learns the fields from all records that the query reads.
     void survey() {
-        learn(slices, columns, types);
+        learn(slices, columns, types, pruning.columns());
     }
 
     /// Returns the fields of the current view that the query mentions.
@@ -119,12 +126,12 @@ final class TopicTable {
                 .map(Column::name);
     }
 
-    private void learn(Collection<Slice> some, TopicColumns found, RecordTypes itsTypes) {
+    private void learn(Collection<Slice> some, TopicColumns found, RecordTypes itsTypes, FieldSelection decoded) {
         if (some.isEmpty()) return;
         List<Column> known = found.fix().stream().filter(each -> each.own() == null).toList();
         var fields = new FieldReader(found, known, known.stream().map(Column::name).collect(Collectors.toSet()));
         var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), itsTypes);
-        try (var reader = new SliceReader(source, maker, new ArrayDeque<>(some))) {
+        try (var reader = new SliceReader(source, maker.decoding(decoded), new ArrayDeque<>(some))) {
             while (!reader.next().isEmpty()) {
                 // The rows are discarded. Reading them records their fields as a side effect.
             }
@@ -141,7 +148,6 @@ final class TopicTable {
         viewColumns.clear();
         DataType declared = types.declared();
         var taken = new HashSet<String>();
-        var pruning = new StructPruning(query);
         for (Column each : columns.fix()) {
             String name = StructType.freeName(each.name(), taken);
             DataType type = declared.field(each.name());
