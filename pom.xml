@@ -98,9 +98,8 @@
     <!-- Every such module builds on core/base, which is built after these classes. -->
     <backport.classes>${maven.multiModuleProjectDirectory}/core/codegen/target/classes</backport.classes>
 
-    <!-- Only the libraries have Javadoc. They take the second value for the first, and -Ppublish turns it off. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
-    <library.javadoc.skip>true</library.javadoc.skip>
+    <!-- A module with a jar for others gives the name that Java would derive from the jar's file name. -->
+    <module.name/>
 
     <!-- A module whose tests have a class Fuzzing names it and skips no more. -->
     <fuzz.skip>true</fuzz.skip>
@@ -375,6 +374,7 @@
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
+              <manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries>
             </archive>
           </configuration>
         </plugin>
@@ -473,38 +473,55 @@
               <execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution>
             </executions>
           </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.12.0</version>
-            <executions>
-              <execution><id>javadoc</id><goals><goal>jar</goal></goals></execution>
-            </executions>
-            <configuration>
-              <!-- Machinery and generated messages are many pages that no program may rely on. -->
-              <excludePackageNames>*.engine:*.engine.*:moldau.client.net:moldau.client.net.*:moldau.base.sim:moldau.wire.message:moldau.wire.record</excludePackageNames>
-              <!-- The default entries name the JDK that runs Maven. -->
-              <archive><manifest><addDefaultEntries>false</addDefaultEntries></manifest></archive>
-              <doclint>none</doclint>
-              <additionalOptions>--no-fonts</additionalOptions>
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <quiet>true</quiet>
-              <use>false</use>
-              <additionalJOptions>
-                <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
-                <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
-              </additionalJOptions>
-            </configuration>
-          </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
       <!-- mvn -Pdist,publish package -DskipTests: the packages with the libraries' Javadoc, for dist/publish. -->
       <id>publish</id>
-      <properties>
-        <library.javadoc.skip>false</library.javadoc.skip>
-      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Maven's own plugin for Javadoc cannot read libraries/public-api.txt. -->
+                <id>javadoc</id>
+                <phase>prepare-package</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>bash</executable>
+                  <classpathScope>compile</classpathScope>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/.ci/javadoc</argument>
+                    <argument>${project.build.directory}/javadoc</argument>
+                    <classpath/>
+                    <argument>${project.build.sourceDirectory}</argument>
+                    <argument>${project.build.directory}/renamed-sources</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals><goal>jar</goal></goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${project.build.directory}/javadoc</classesDirectory>
+                  <skipIfEmpty>true</skipIfEmpty>
+                  <archive><manifestEntries combine.self="override"/></archive>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- mvn -Plong verify: what mvn verify leaves out, and nothing else. -->

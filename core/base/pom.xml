@@ -13,6 +13,7 @@
   <description>The machine we run on as a few interfaces: time, chance, disk, network, loops.</description>
 
   <properties>
+    <module.name>moldau.base</module.name>
     <fuzz.class>moldau.base.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>

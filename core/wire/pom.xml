@@ -13,6 +13,7 @@
   <description>What is the same for all who speak the protocol: messages, records, batches, codecs, one conversation.</description>
 
   <properties>
+    <module.name>moldau.wire</module.name>
     <fuzz.class>moldau.wire.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>

@@ -13,11 +13,11 @@
   <description>Producer, consumer, admin.</description>
 
   <properties>
+    <module.name>moldau.client</module.name>
     <fuzz.class>moldau.client.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -13,9 +13,9 @@
   <description>A real node in the process of a test, with a clock to set and faults to order; for JUnit and Spring.</description>
 
   <properties>
+    <module.name>moldau.test</module.name>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -80,7 +80,7 @@
             <executions>
               <execution>
                 <id>rename-sources</id>
-                <phase>prepare-package</phase>
+                <phase>process-classes</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${maven.source.skip}</skip>
@@ -116,20 +116,6 @@
                 </configuration>
               </execution>
             </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-javadoc-plugin</artifactId>
-            <configuration>
-              <!-- From below the roots the tool does not find the machinery's sources, which would need all their libraries. -->
-              <sourcepath>${sources.folder}/org;${project.build.sourceDirectory}/org</sourcepath>
-              <sourceFileIncludes><sourceFileInclude>**/*.java</sourceFileInclude></sourceFileIncludes>
-              <sourceFileExcludes><sourceFileExclude>**/internals/**</sourceFileExclude></sourceFileExcludes>
-              <!-- It takes the machinery's classes in their place. -->
-              <additionalDependencies>
-                <additionalDependency><groupId>dev.moldau</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></additionalDependency>
-              </additionalDependencies>
-            </configuration>
           </plugin>
         </plugins>
       </build>

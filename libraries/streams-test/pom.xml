@@ -13,9 +13,9 @@
   <description>TopologyTestDriver: a topology on trial, without a broker.</description>
 
   <properties>
+    <module.name>moldau.streams.test</module.name>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -13,11 +13,11 @@
   <description>Topologies, tasks and stores: programs that transform streams as they flow.</description>
 
   <properties>
+    <module.name>moldau.streams</module.name>
     <fuzz.class>moldau.streams.engine.group.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
   <description>The process: connections, one file per api, partitions, coordinators, controller.</description>
 
   <properties>
+    <module.name>moldau.broker</module.name>
     <fuzz.class>moldau.broker.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>

@@ -13,6 +13,7 @@
   <description>One append-only log on disk: write, find, read, cut, clean, recover.</description>
 
   <properties>
+    <module.name>moldau.log</module.name>
     <fuzz.class>moldau.log.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>

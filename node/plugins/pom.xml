@@ -13,6 +13,7 @@
   <description>Lets a node run plug-ins that are written against Apache Kafka's interfaces.</description>
 
   <properties>
+    <module.name>moldau.plugins</module.name>
     <!-- Where ./moldau and the archive have it: beside the node's jars, and on no class path. -->
     <adapter.folder>${project.basedir}/../../tools/cli/target/dist/lib/adapter</adapter.folder>
   </properties>

@@ -13,6 +13,7 @@
   <description>How one log becomes the same log on several machines. No I/O.</description>
 
   <properties>
+    <module.name>moldau.replication</module.name>
     <backport.skip>false</backport.skip>
   </properties>
 

@@ -13,6 +13,7 @@
   <description>The remote tier in a bucket. Its jars lie apart from the others, in lib/s3.</description>
 
   <properties>
+    <module.name>moldau.s3</module.name>
     <part.directory>${project.basedir}/../../tools/cli/target/dist/lib/s3</part.directory>
     <!-- It is no library. -->
     <maven.source.skip>true</maven.source.skip>

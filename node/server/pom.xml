@@ -12,6 +12,10 @@
   <name>moldau-server</name>
   <description>A node as people run it: with its console, /metrics, /health and JMX.</description>
 
+  <properties>
+    <module.name>moldau.server</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

@@ -13,6 +13,7 @@
   <description>What the cluster knows, as machines that live on logs. No I/O.</description>
 
   <properties>
+    <module.name>moldau.state</module.name>
     <fuzz.class>moldau.state.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>

@@ -12,6 +12,10 @@
   <name>moldau-console</name>
   <description>The web console: its pages and their API.</description>
 
+  <properties>
+    <module.name>moldau.console</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

@@ -12,6 +12,10 @@
   <name>moldau-http</name>
   <description>The HTTP server of the services, their logins, and each caller's clients.</description>
 
+  <properties>
+    <module.name>moldau.http</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

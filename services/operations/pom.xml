@@ -12,6 +12,10 @@
   <name>moldau-operations</name>
   <description>The balancer, backups, and a cluster's status and history, as clients of the cluster.</description>
 
+  <properties>
+    <module.name>moldau.operations</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

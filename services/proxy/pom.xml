@@ -12,6 +12,10 @@
   <name>moldau-proxy</name>
   <description>The REST proxy.</description>
 
+  <properties>
+    <module.name>moldau.proxy</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

@@ -12,6 +12,10 @@
   <name>moldau-registry</name>
   <description>The schema registry, and records read and written by it.</description>
 
+  <properties>
+    <module.name>moldau.registry</module.name>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>

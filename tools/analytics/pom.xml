@@ -13,6 +13,7 @@
   <description>Web analytics as a Streams program, with its dashboard and a demo.</description>
 
   <properties>
+    <module.name>moldau.analytics</module.name>
     <!-- It is no library. -->
     <maven.source.skip>true</maven.source.skip>
   </properties>

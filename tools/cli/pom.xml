@@ -13,6 +13,7 @@
   <description>The moldau command, one file per command, and Kafka's script names.</description>
 
   <properties>
+    <module.name>moldau.cli</module.name>
     <fuzz.class>moldau.cli.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <!-- It is no library. -->

@@ -12,10 +12,10 @@
   <description>In the place of org.apache.kafka:kafka-clients.</description>
 
   <properties>
+    <module.name>moldau.kafka.clients</module.name>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../../core/base/target/moldau-base-${project.version}-sources.jar${path.separator}../../../core/wire/target/moldau-wire-${project.version}-sources.jar${path.separator}../../client/target/moldau-client-${project.version}-sources.jar</sources.jars>
     <backport.skip>false</backport.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

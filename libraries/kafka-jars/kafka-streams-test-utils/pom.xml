@@ -12,10 +12,10 @@
   <description>In the place of org.apache.kafka:kafka-streams-test-utils.</description>
 
   <properties>
+    <module.name>moldau.kafka.streams.test.utils</module.name>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../streams-test/target/moldau-streams-test-${project.version}-sources.jar</sources.jars>
     <backport.skip>false</backport.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

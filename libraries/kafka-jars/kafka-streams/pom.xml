@@ -12,10 +12,10 @@
   <description>In the place of org.apache.kafka:kafka-streams.</description>
 
   <properties>
+    <module.name>moldau.kafka.streams</module.name>
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../streams/target/moldau-streams-${project.version}-sources.jar</sources.jars>
     <backport.skip>false</backport.skip>
-    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>
