@@ -85,11 +85,23 @@ public final class Server implements AutoCloseable {
         }
     }
 
-    /// As [#start], for a single-node cluster with the defaults of the plain `moldau` command.
+    /// Starts a server and waits until clients can use it. If the settings are invalid, or an address or a directory
+    /// cannot be used, it throws an exception that says why.
+    ///
+    /// @param settings all that a `server.properties` would have
+    public static Server start(Map<String, String> settings) {
+        return startIfValid(NodeSettings.read(settings));
+    }
+
+    /// As [#start(Map)], for a single-node cluster with the defaults of the plain `moldau` command.
     ///
     /// @param changes settings that override those defaults
     public static Server startDevelopment(Map<String, String> changes) {
-        return switch (NodeSettings.development(changes)) {
+        return startIfValid(NodeSettings.development(changes));
+    }
+
+    private static Server startIfValid(NodeSettings.Read read) {
+        return switch (read) {
             case NodeSettings.Read.Good(NodeSettings settings) -> start(settings);
             case NodeSettings.Read.Bad bad -> throw SettingsRefused.because(bad.message());
         };

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -34,6 +35,22 @@ class ServerTest {
     private static String get(URI address) throws IOException {
         try (var in = address.toURL().openStream()) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void startsFromACompleteConfigurationWithoutTheDefaultsForDevelopment() {
+        var settings = new HashMap<>(Map.of("node.id", "7", "log.dirs", folder.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", "",
+                "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "7@127.0.0.1:0"));
+        String refusal = assertThrows(RuntimeException.class, () -> Server.start(settings)).getMessage();
+        assertTrue(refusal.contains("process.roles"), refusal);
+
+        settings.put("process.roles", "broker,controller");
+        try (Server server = Server.start(settings);
+                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            assertEquals(7, admin.describeCluster(false).brokers().getFirst().brokerId());
         }
     }
 
