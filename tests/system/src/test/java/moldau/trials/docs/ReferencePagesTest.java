@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The reference pages of settings, commands and error codes are what the code says today. With `-Ddocs.write=true`
-/// the test writes them first. `MonitoringFilesTest` does the same for the metrics.
+/// The reference pages of settings, commands, error codes and stability are what the code says today. With
+/// `-Ddocs.write=true` the test writes them first. `MonitoringFilesTest` does the same for the metrics.
 @Tag("manual")
 class ReferencePagesTest {
     private static final boolean WRITES = Boolean.getBoolean("docs.write");
@@ -28,6 +28,11 @@ class ReferencePagesTest {
     @Test
     void errorCodes() throws IOException {
         check("errors.md", ErrorsPage.text());
+    }
+
+    @Test
+    void stability() throws IOException {
+        check("stability.md", StabilityPage.text());
     }
 
     private static void check(String name, String generated) throws IOException {
