@@ -26,13 +26,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.client.Refused;
+import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.UnknownServerException;
+import moldau.client.net.CallerRetries;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
 
 /// Runs the calls of one [Admin]. A call waits for its turn in [CallOrder] and for its retries without a thread. Each
 /// attempt borrows one from a pool. The engine's exceptions are converted to those of Kafka's API.
@@ -123,15 +126,11 @@ final class CallRunner {
         return one(options, copy.keySet(), key -> question.apply(key, copy.get(key)));
     }
 
-    /// Runs one request for all keys, and then a step for each key, which may send requests of its own.
-    ///
-    /// @param rest is given the completed future of the first request
-    <K, A, V> Map<K, KafkaFuture<V>> allThenOne(AbstractOptions<?> options, Collection<K> keys, Supplier<A> first,
-            BiFunction<CompletableFuture<A>, K, V> rest) {
-        if (keys.isEmpty()) return new LinkedHashMap<>();
-        var call = new Call(options);
-        CompletableFuture<A> all = call.step(first);
-        return call.submitEach(all, keys, key -> rest.apply(all, key));
+    /// Asks the leaders of partitions. However many of them have to wait, the call takes one thread, for metadata.
+    <V> Map<TopicPartition, KafkaFuture<V>> ofLeaders(
+            AbstractOptions<?> options, Collection<TopicPartition> partitions, LeaderRequests<?, V> requests) {
+        if (partitions.isEmpty()) return new LinkedHashMap<>();
+        return new LeaderRounds<>(new Call(options), requests).submit(partitions);
     }
 
     /// Runs one request for all entries. An entry that gets a retriable error is retried in a request of its own.
@@ -140,8 +139,11 @@ final class CallRunner {
     /// @param answer converts a part to the entry's result, or throws its error
     <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
             Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
+        if (wishes.isEmpty()) return new LinkedHashMap<>();
         Set<K> read = Collections.synchronizedSet(new HashSet<>());
-        return allThenOne(options, wishes.keySet(), () -> request.apply(wishes), (first, key) -> {
+        var call = new Call(options);
+        CompletableFuture<Map<K, P>> first = call.step(() -> request.apply(wishes));
+        return call.submitEach(first, wishes.keySet(), key -> {
             W wish = wishes.get(key);
             P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
             if (part == null) throw new UnknownServerException("The response does not mention " + key + ".");
@@ -153,12 +155,17 @@ final class CallRunner {
     private final class Call {
 
         final CompletableFuture<Void> start = new CompletableFuture<>();
+        final CompletableFuture<Void> end = new CompletableFuture<>();
         final AbstractOptions<?> options;
+        /// The latest step that looks for leaders on behalf of the others; null if there is none.
+        volatile Step<?> lookup;
         final int timeoutMs;
+        final long beganMs = links.nowMs();
         private final List<Step<?>> steps = new ArrayList<>();
         private final Queue<Step<?>> due = new ConcurrentLinkedQueue<>();
         private final CallThreads first = new CallThreads(1, firstThreads);
         private final CallThreads further = new CallThreads(threadsMax - 1, furtherThreads);
+        private final CallThreads telling = new CallThreads(1, pool);
 
         Call(AbstractOptions<?> options) {
             this.options = options;
@@ -201,6 +208,14 @@ final class CallRunner {
             if (step != null) step.settle();
         }
 
+        /// Runs the program's callbacks on few threads, and yet so that one that blocks holds up no other.
+        <A> void tellLater(Step<A> step, A found, Throwable failure) {
+            telling.execute(() -> {
+                telling.release();
+                step.tell(found, failure);
+            });
+        }
+
         void submit(Collection<?> subjects) {
             synchronized (CallRunner.this) {
                 if (closing) {
@@ -210,15 +225,85 @@ final class CallRunner {
                 }
                 underWay.addAll(steps);
             }
-            var end = CompletableFuture.allOf(steps.stream().map(it -> it.decided).toArray(CompletableFuture[]::new));
+            CompletableFuture.allOf(steps.stream().map(it -> it.decided).toArray(CompletableFuture[]::new))
+                    .thenAccept(end::complete);
             // The program's callbacks may block, so they must not run on the JDK's single timeout thread.
             end.copy().orTimeout(timeoutMs, TimeUnit.MILLISECONDS).exceptionally(_ -> {
                 for (Step<?> each : steps) {
-                    if (each.stop()) pool.execute(() -> each.tell(null, late(timeoutMs, each.lastFailure)));
+                    if (each.stop()) tellLater(each, null, late(timeoutMs, each.lastFailure()));
                 }
                 return null;
             });
             order.add(CallEffect.of(options, subjects), timeoutMs, start, end);
+        }
+    }
+
+    /// A call to the leaders of partitions. Each round looks up and asks all partitions that are due by then.
+    private final class LeaderRounds<V> {
+
+        private final Call call;
+        private final LeaderRequests<?, V> requests;
+        private final Map<TopicPartition, Step<V>> steps = new LinkedHashMap<>();
+        private final List<TopicPartition> due = new ArrayList<>();
+        private int rounds;
+
+        LeaderRounds(Call call, LeaderRequests<?, V> requests) {
+            this.call = call;
+            this.requests = requests;
+        }
+
+        Map<TopicPartition, KafkaFuture<V>> submit(Collection<TopicPartition> partitions) {
+            var futures = new LinkedHashMap<TopicPartition, KafkaFuture<V>>();
+            for (TopicPartition each : partitions) steps.put(each, new Step<>(call, null));
+            steps.forEach((partition, step) -> futures.put(partition, forProgram(step.answer)));
+            call.steps.addAll(steps.values());
+            due.addAll(steps.keySet());
+            call.start.thenRun(this::lookUp);
+            call.submit(partitions);
+            return futures;
+        }
+
+        private void lookUp() {
+            List<TopicPartition> partitions;
+            synchronized (this) {
+                partitions = undecided(due);
+                due.clear();
+                if (rounds++ > 0) links.seekNews(call.beganMs);
+            }
+            var lookup = new Step<>(call,
+                    () -> links.metadata(partitions.stream().map(TopicPartition::topic).distinct().toList(), false));
+            call.lookup = lookup;
+            lookup.answer.thenAccept(cluster -> ask(cluster, undecided(partitions))).exceptionally(why -> {
+                for (TopicPartition each : partitions) decide(steps.get(each), null, why);
+                return null;
+            });
+            call.end.applyToEither(lookup.decided, _ -> lookup.stop());
+            lookup.schedule();
+        }
+
+        private List<TopicPartition> undecided(List<TopicPartition> partitions) {
+            return partitions.stream().filter(each -> !steps.get(each).decided.isDone()).toList();
+        }
+
+        private void ask(MetadataResponse cluster, List<TopicPartition> partitions) {
+            requests.send(links, cluster, partitions).forEach((partition, result) -> result.whenComplete(
+                    (found, why) -> settle(partition, found, unwrapped(why))));
+        }
+
+        private void settle(TopicPartition partition, V found, Throwable why) {
+            Step<V> step = steps.get(partition);
+            boolean isNotReady = why instanceof LeaderRequests.LeaderNotReady;
+            if (step.isRetried(isNotReady ? why.getCause() : why, isNotReady)) askAgain(partition);
+            else decide(step, found, why);
+        }
+
+        private synchronized void askAgain(TopicPartition partition) {
+            if (due.isEmpty()) afterBackoff(rounds, this::lookUp);
+            due.add(partition);
+        }
+
+        private void decide(Step<V> step, V found, Throwable why) {
+            if (step.decided.complete(null)) call.tellLater(step, found, why);
         }
     }
 
@@ -229,13 +314,17 @@ final class CallRunner {
         /// Completes before the answer, because the program's callbacks may wait for a later call.
         final CompletableFuture<Void> decided = new CompletableFuture<>();
         final CountDownLatch told = new CountDownLatch(1);
-        volatile RuntimeException lastFailure;
+        private volatile RuntimeException lastFailure;
         private final Call call;
         private final Supplier<A> question;
         private volatile FutureTask<A> attempt;
+        private final CallerRetries engineRetries;
+        private int attempts;
         private int failures;
 
+        /// @param question null if [LeaderRounds] finds the result
         Step(Call call, Supplier<A> question) {
+            this.engineRetries = new CallerRetries(call.beganMs);
             this.call = call;
             this.question = question;
         }
@@ -246,31 +335,36 @@ final class CallRunner {
 
         void run() {
             attempt = new FutureTask<>(question::get);
-            if (!decided.isDone() && !isCut) attempt.run();
+            if (!decided.isDone() && !isCut) engineRetries.attempt(attempt);
         }
 
         /// Takes the outcome of the attempt. This may run the program's callbacks.
         void settle() {
             if (decided.isDone() || isCut) return;
             try {
-                A found = attempt.get();
-                if (decided.complete(null)) tell(found, null);
+                retryOrDecide(attempt.get(), null);
             } catch (ExecutionException failed) {
-                retryOrFail(failed.getCause());
+                retryOrDecide(null, failed.getCause());
             } catch (InterruptedException impossible) {
                 throw new AssertionError("A task that has ended is not waited for", impossible);
             }
         }
 
-        private void retryOrFail(Throwable why) {
-            if (why instanceof RuntimeException failure && passes(failure, call.options) && failures++ < retries) {
-                lastFailure = failure;
-                long backoffMs = links.patience().retry().ms(failures, links.random());
-                CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, Runnable::run)
-                        .execute(this::schedule);
-            } else if (decided.complete(null)) {
-                tell(null, why);
-            }
+        private void retryOrDecide(A found, Throwable why) {
+            if (isRetried(why, engineRetries.isWanted())) afterBackoff(++attempts, this::schedule);
+            else if (decided.complete(null)) tell(found, why);
+        }
+
+        /// @param why null if the attempt has not failed
+        /// @param isWaiting whether the cluster is only not ready yet, which does not count against `retries`
+        boolean isRetried(Throwable why, boolean isWaiting) {
+            if (!(why instanceof RuntimeException failure)) return isWaiting && why == null;
+            lastFailure = failure;
+            return isWaiting || passes(failure, call.options) && failures++ < retries;
+        }
+
+        RuntimeException lastFailure() {
+            return lastFailure != null || call.lookup == null ? lastFailure : call.lookup.lastFailure;
         }
 
         /// @return false if the step has its result already
@@ -295,6 +389,11 @@ final class CallRunner {
                 told.countDown();
             }
         }
+    }
+
+    private void afterBackoff(int attempts, Runnable next) {
+        long backoffMs = links.patience().retry().ms(attempts, links.random());
+        CompletableFuture.delayedExecutor(backoffMs, TimeUnit.MILLISECONDS, Runnable::run).execute(next);
     }
 
     /// Returns the exception for a call that has timed out. If the last attempt exceeded a quota, that error is
@@ -353,12 +452,15 @@ final class CallRunner {
         return KafkaFuture.of(answer.exceptionallyCompose(why -> CompletableFuture.failedFuture(translated(why))));
     }
 
+    private static Throwable unwrapped(Throwable why) {
+        return why instanceof CompletionException && why.getCause() != null ? unwrapped(why.getCause()) : why;
+    }
+
     private static Throwable translated(Throwable why) {
-        return switch (why) {
-            case CompletionException wrapped when wrapped.getCause() != null -> translated(wrapped.getCause());
+        return switch (unwrapped(why)) {
             case Refused refused -> Translation.of(refused);
             case Unreachable silent -> Translation.of(silent);
-            default -> why;
+            case Throwable other -> other;
         };
     }
 }

@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 
 /// Limits how many requests of an admin call, or of all calls, block a thread at once. A call may have thousands of
-/// keys, such as all partitions of a cluster.
+/// keys, such as all groups of a cluster.
 final class CallThreads implements Executor {
 
     /// The limit for one call. Before Java 24, a thread of the operating system stands in for each virtual thread.

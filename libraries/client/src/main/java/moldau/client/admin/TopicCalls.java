@@ -6,10 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -155,28 +153,15 @@ final class TopicCalls {
             Map<TopicPartition, RecordsToDelete> recordsToDelete, DeleteRecordsOptions options) {
         var before = new TreeMap<TopicPartition, Long>();
         recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
-        return new DeleteRecordsResult(runner.one(options, before, (partition, offset) -> {
-            var row = engine.deleteRecords(Map.of(partition, offset)).get(partition);
-            Refused.check(row == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : row.errorCode(), partition.toString(),
-                    null);
-            return new DeletedRecords(row.lowWatermark());
-        }));
+        var requests = new DeleteRecordsRequests(before, timeoutMs(options));
+        return new DeleteRecordsResult(runner.ofLeaders(options, before.keySet(), requests));
     }
 
-    /// Looks up all partitions together first. Those that get no offset this way are retried one by one, so that a
-    /// partition without a leader does not delay the others.
     ListOffsetsResult listOffsets(
             Map<TopicPartition, OffsetSpec> topicPartitionOffsets, ListOffsetsOptions options) {
         var wanted = new LinkedHashMap<TopicPartition, Long>();
         topicPartitionOffsets.forEach((partition, spec) -> wanted.put(partition, spec.timestamp()));
-        byte isolation = options.isolationLevel().id();
-        Supplier<Map<TopicPartition, moldau.client.Admin.Position>> together =
-                () -> wanted.size() < 2 ? Map.of() : engine.offsetsAtOnce(wanted, isolation);
-        return new ListOffsetsResult(runner.allThenOne(options, wanted.keySet(), together, (found, partition) -> {
-            var at = found.isCompletedExceptionally() ? null : found.join().get(partition);
-            if (at == null) at = engine.offsets(Map.of(partition, wanted.get(partition)), isolation).get(partition);
-            return new ListOffsetsResult.ListOffsetsResultInfo(at.offset(), at.timestampMs(),
-                    at.leaderEpoch() < 0 ? Optional.empty() : Optional.of(at.leaderEpoch()));
-        }));
+        var requests = new ListOffsetsRequests(wanted, options.isolationLevel().id(), timeoutMs(options));
+        return new ListOffsetsResult(runner.ofLeaders(options, wanted.keySet(), requests));
     }
 }

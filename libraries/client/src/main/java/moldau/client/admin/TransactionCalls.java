@@ -2,7 +2,6 @@ package moldau.client.admin;
 
 import java.util.Collection;
 import moldau.client.TopicPartition;
-import moldau.client.TransactionStates;
 
 /// The calls of [Admin] about producers and their transactions.
 final class TransactionCalls {
@@ -16,7 +15,10 @@ final class TransactionCalls {
 
     DescribeProducersResult describeProducers(
             Collection<TopicPartition> partitions, DescribeProducersOptions options) {
-        int broker = options.brokerId().orElse(TransactionStates.LEADER);
+        if (options.brokerId().isEmpty()) {
+            return new DescribeProducersResult(runner.ofLeaders(options, partitions, new DescribeProducersRequests()));
+        }
+        int broker = options.brokerId().getAsInt();
         return new DescribeProducersResult(runner.one(options, partitions, each ->
                 TransactionViews.producers(engine.transactions().producers(each, broker))));
     }

@@ -455,7 +455,7 @@ public final class Links implements AutoCloseable {
 
     /// Waits a little before something is tried again.
     ///
-    /// @return false if interrupted: give up
+    /// @return false to give up, because the thread is interrupted or [CallerRetries] applies
     public boolean pause() {
         return pause(null);
     }
@@ -463,12 +463,18 @@ public final class Links implements AutoCloseable {
     /// As [#pause()], for a call whose leader or coordinator has refused it. The broker that named that one may be cut
     /// off from the others, so in time another is asked.
     public boolean pauseForNews(long callBeganMs) {
-        entrances.passOver(callBeganMs);
+        seekNews(CallerRetries.beganMs(callBeganMs));
         return pause();
     }
 
+    /// As [#pauseForNews], without the pause.
+    public void seekNews(long callBeganMs) {
+        entrances.passOver(callBeganMs);
+    }
+
     private boolean pause(Unreachable last) {
-        return (last == null || !last.getMessage().startsWith("nobody listens")) && sleep(RETRY_MS);
+        return (last == null || !last.getMessage().startsWith("nobody listens"))
+                && !CallerRetries.request() && sleep(RETRY_MS);
     }
 
     /// Waits by the clock of the client's world.

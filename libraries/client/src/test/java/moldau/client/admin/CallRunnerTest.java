@@ -97,6 +97,16 @@ class CallRunnerTest {
     }
 
     @Test
+    void keysThatWaitForTheClusterHoldNoThread() throws Exception {
+        var answers = runner.one(new DescribeConsumerGroupsOptions(), KEYS, key -> {
+            begun.add(key);
+            while (begun.size() < KEYS.size()) if (!links.pause()) throw new Unreachable("no coordinator yet");
+            return -key;
+        });
+        for (int key : KEYS) assertEquals(-key, answers.get(key).get());
+    }
+
+    @Test
     void callsShareTheirThreads() throws Exception {
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
         for (int i = 0; i < 2_000; i++) runner.done(new ListTopicsOptions(), () -> threads.add(Thread.currentThread()));
