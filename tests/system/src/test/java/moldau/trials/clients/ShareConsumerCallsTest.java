@@ -52,6 +52,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -114,6 +116,31 @@ class ShareConsumerCallsTest {
             assertEquals(Map.of(), next.commitSync());
         }
         assertEquals(new SharePartitionOffsetInfo(2, Optional.of(0), Optional.of(0L)), progress("implicit"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "zstd"})
+    void aBacklogArrivesOnceAndWithinTheBudget(String codec) throws Exception {
+        int count = 100;
+        int budgetBytes = 4 << 20;
+        String value = "x".repeat(200_000);
+        queue(codec);
+        try (var large = new KafkaProducer<>(Map.of("bootstrap.servers", node.address(), "compression.type", codec,
+                "batch.size", 900_000, "linger.ms", 10_000), new StringSerializer(), new StringSerializer())) {
+            for (int i = 0; i < count; i++) large.send(new ProducerRecord<>(codec, value));
+        }
+        try (var worker = worker(codec, "fetch.max.bytes", String.valueOf(budgetBytes))) {
+            for (long next = 0; next < count; ) {
+                var records = worker.poll(LONG);
+                assertTrue((records.count() - 1) * value.length() < budgetBytes / 2, records.count() + " records");
+                for (var each : records) {
+                    assertEquals(next++, each.offset());
+                    assertEquals(Optional.of((short) 1), each.deliveryCount());
+                }
+            }
+            worker.commitSync();
+        }
+        assertEquals(count, progress(codec).startOffset());
     }
 
     @Test

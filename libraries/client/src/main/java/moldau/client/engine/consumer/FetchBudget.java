@@ -21,9 +21,6 @@ final class FetchBudget {
     private static final int SHARES_MIN = 2;
     /// A partition that is paused for a moment keeps what it has, however small the budget is.
     private static final int PAUSED_RESPONSES_MIN = 2;
-    /// In a small heap, the budget is only this part of it.
-    private static final int HEAP_DIVISOR = 4;
-    private static final int POLL_BYTES_MIN = 1 << 20;
     private static final int CROWDED_PARTITION_BYTES_MIN = 64 << 10;
     private static final long CROWDED_MS = 60_000;
 
@@ -36,13 +33,10 @@ final class FetchBudget {
     private long crowdedUntilMs = Long.MIN_VALUE;
 
     FetchBudget(Settings settings) {
-        int allowedBytes = settings.get(ConsumerSettings.FETCH_MAX_BYTES);
-        bytesMax = (int) Math.min(allowedBytes, Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+        bytesMax = FetchLimits.bytesMax(settings);
         partitionBytesMax = settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES);
-        // Whole batches do not fill a response exactly, and a broker holds it back until it has fetch.min.bytes.
-        long awaitedBytes = 2L * settings.get(ConsumerSettings.FETCH_MIN_BYTES);
-        responseBytesMin = (int) Math.min(allowedBytes, Math.max(partitionBytesMax, awaitedBytes));
-        pollBytesMax = Math.max(bytesMax, POLL_BYTES_MIN);
+        responseBytesMin = FetchLimits.responseBytesMin(settings, partitionBytesMax);
+        pollBytesMax = Math.max(bytesMax, FetchLimits.POLL_BYTES_MIN);
     }
 
     /// A poll ends when it has decompressed this many bytes.

@@ -93,7 +93,7 @@ final class LeaderSession<R> {
     ///
     /// @param waitMs how long the broker may wait for records, capped at `fetch.max.wait.ms`
     /// @param acks the acknowledgements to piggyback, which must not include renewals
-    void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, long waitMs,
+    void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, int bytesMax, long waitMs,
             List<InFlightBatch.Acks<R>> acks) {
         if (!at.equals(endpoint)) lose();
         endpoint = at;
@@ -108,7 +108,7 @@ final class LeaderSession<R> {
         known = wanted;
         isFetching = true;
         int during = life;
-        sendRequest(fetchRequest(named, forgotten, recordsMax, waitMs), (answer, failure) -> {
+        sendRequest(fetchRequest(named, forgotten, recordsMax, bytesMax, waitMs), (answer, failure) -> {
             isFetching = false;
             fetched(during, (ShareFetchResponse) answer, failure, wanted, sent);
         });
@@ -117,14 +117,13 @@ final class LeaderSession<R> {
     private ShareFetchRequest fetchRequest(
             Map<TopicIdPartition, List<InFlightBatch.Range>> named,
             Map<TopicIdPartition, List<InFlightBatch.Range>> forgotten,
-            int recordsMax, long waitMs) {
+            int recordsMax, int bytesMax, long waitMs) {
         Settings settings = context.settings();
         // The broker may have to load the partitions of a new session before it knows whether they have records.
         int waitMsMax = Math.clamp(epoch == OPENS ? Long.MAX_VALUE : waitMs, 0,
                 settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS));
         return new ShareFetchRequest(context.groupId(), member, nextEpoch(),
-                waitMsMax, settings.get(ConsumerSettings.FETCH_MIN_BYTES),
-                Math.max(1, settings.get(ConsumerSettings.FETCH_MAX_BYTES)), recordsMax, recordsMax,
+                waitMsMax, settings.get(ConsumerSettings.FETCH_MIN_BYTES), bytesMax, recordsMax, recordsMax,
                 (byte) (ShareWorker.isExact(settings) ? 1 : 0), false,
                 rows(named, ShareFetchRequest.Topic::new, (index, ranges) -> new ShareFetchRequest.Partition(index,
                         ranges.stream()

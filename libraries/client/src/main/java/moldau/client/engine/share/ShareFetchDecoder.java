@@ -21,8 +21,9 @@ import moldau.wire.message.ShareFetchResponse.Acquired;
 /// [InFlightBatch], in offset order. This class throws nothing: that would end a poll that holds records of other
 /// partitions, and the next poll would accept those unseen.
 final class ShareFetchDecoder<R> {
-    private final TopicIdPartition partition;
-    private final int broker;
+    final TopicIdPartition partition;
+    final int broker;
+    private final ByteBuffer bytes;
     private final DeliveryShape<R> shape;
     private final boolean checksCrcs;
     private final List<InFlightBatch<R>> inFlightBatches = new ArrayList<>();
@@ -30,31 +31,48 @@ final class ShareFetchDecoder<R> {
     private InFlightBatch<R> current;
     /// The offset before which all acquired offsets have been added to an [InFlightBatch].
     private long next;
+    private long bytesLeft;
 
-    private ShareFetchDecoder(
-            TopicIdPartition partition, int broker, List<Acquired> acquired, DeliveryShape<R> shape,
-                    boolean checksCrcs) {
+    ShareFetchDecoder(TopicIdPartition partition, int broker, ShareFetchResponse.Partition fetched,
+            DeliveryShape<R> shape, boolean checksCrcs) {
+        this.bytes = fetched.records();
         this.partition = partition;
         this.broker = broker;
         this.shape = shape;
         this.checksCrcs = checksCrcs;
-        this.acquired =
-                new ArrayDeque<>(acquired.stream().sorted(Comparator.comparingLong(Acquired::firstOffset)).toList());
+        this.acquired = new ArrayDeque<>(
+                fetched.acquiredRecords().stream().sorted(Comparator.comparingLong(Acquired::firstOffset)).toList());
         this.current = new InFlightBatch<>(partition, broker);
     }
 
-    static <R> List<InFlightBatch<R>> of(
-            TopicIdPartition partition, int broker, ShareFetchResponse.Partition fetched, DeliveryShape<R> shape,
-            boolean checksCrcs) {
-        var decoder = new ShareFetchDecoder<>(partition, broker, fetched.acquiredRecords(), shape, checksCrcs);
-        decoder.unpack(fetched.records());
-        decoder.close();
-        return decoder.inFlightBatches;
+    /// Decodes the next records, up to the one that reaches `bytesMax`. A batch that was left in its middle is read
+    /// from its start again, so that no decompressor stays open between polls.
+    List<InFlightBatch<R>> decode(long bytesMax) {
+        assert bytesMax > 0 : bytesMax;
+        bytesLeft = bytesMax;
+        unpack();
+        close();
+        List<InFlightBatch<R>> decoded = List.copyOf(inFlightBatches);
+        inFlightBatches.clear();
+        return decoded;
     }
 
-    private void unpack(ByteBuffer bytes) {
+    /// How much of its limit the last [#decode] has left; negative if its last record went beyond it.
+    long bytesLeft() {
+        return bytesLeft;
+    }
+
+    /// Whether the last [#decode] has reached the end.
+    boolean isDone() {
+        return bytesLeft > 0 || acquired.isEmpty() || next > acquired.getLast().lastOffset();
+    }
+
+    private void unpack() {
         try (var records = shape.needsContent() ? new Records() : Records.withinHeap()) {
-            for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
+            for (var batches = new Batches().over(bytes); batches.next(); ) {
+                unpack(batches.batch(), records);
+                if (bytesLeft <= 0) return;
+            }
             acknowledgeUpTo(Long.MAX_VALUE - 1, InFlightBatch.GAP);
         } catch (Malformed malformed) {
             // The batches after the damage cannot be found, so their records are released for another delivery.
@@ -71,7 +89,7 @@ final class ShareFetchDecoder<R> {
         try {
             if (checksCrcs && !batch.isIntact()) throw new Malformed("its checksum is wrong");
             records.over(batch);
-            while (shape.needsContent() ? records.next() : records.pass()) take(batch, records);
+            while (bytesLeft > 0 && (shape.needsContent() ? records.next() : records.pass())) take(batch, records);
         } catch (TooLargeToUnpack large) {
             fail(batch.lastOffset(), InFlightBatch.RELEASE,
                     new Refused(Errors.MESSAGE_TOO_LARGE, partition.topicPartition().toString(), large.getMessage()));
@@ -87,6 +105,7 @@ final class ShareFetchDecoder<R> {
         long offset = at.offset();
         acknowledgeUpTo(offset - 1, InFlightBatch.GAP);
         if (offset < next || acquired.isEmpty() || offset < acquired.peek().firstOffset()) return;
+        bytesLeft -= at.size();
         try {
             current.add(offset, shape.of(partition.topicPartition(), batch, at, acquired.peek().deliveryCount()));
             next = offset + 1;

@@ -56,13 +56,14 @@ public final class ShareWorker<R> {
     private final Links links;
     private final DeliveryShape<R> shape;
     private final Runnable beforeWait;
+    private final ShareBudget budget;
     private final ShareMember member;
     private final AssignedLeaders leaders;
     private final SortedMap<Integer, LeaderSession<R>> sessions = new TreeMap<>();
     private final Counts counts = new Counts();
 
     /// The fetched data before and after decoding, in the order in which polls return it.
-    private final ArrayDeque<Fetched> fetched = new ArrayDeque<>();
+    private final ArrayDeque<ShareFetchDecoder<R>> fetched = new ArrayDeque<>();
     private final ArrayDeque<InFlightBatch<R>> unpacked = new ArrayDeque<>();
     /// What the last poll handed out.
     private final Map<TopicPartition, InFlightBatch<R>> held = new LinkedHashMap<>();
@@ -79,8 +80,7 @@ public final class ShareWorker<R> {
     private int lockMs = -1;
     private int polledLockMs = -1;
     private long wantedMax = Long.MAX_VALUE;
-
-    private record Fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row) {}
+    private long pollBytesLeft;
 
     /// The result of one partition's acknowledgements.
     ///
@@ -114,6 +114,7 @@ public final class ShareWorker<R> {
                 new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS)),
                 new ConsumerInbox(links.failure()), settings, ConsumerObserver.NONE);
         this.shape = shape;
+        this.budget = ShareBudget.of(settings);
         this.beforeWait = beforeWait;
         this.member = new ShareMember(context);
         this.leaders = new AssignedLeaders(context);
@@ -211,9 +212,9 @@ public final class ShareWorker<R> {
                 boolean holdsBack = renews && !renewed.isEmpty();
                 if (holdsBack && links.nowMs() >= halfLockMs) return Map.of();
                 if (!holdsBack && !isRenewing()) {
-                    Map<TopicPartition, List<R>> taken = take();
+                    Map<TopicPartition, List<R>> taken = take(budget);
                     if (!taken.isEmpty()) return taken;
-                    fetch(Long.MAX_VALUE);
+                    fetch(budget, Long.MAX_VALUE);
                 }
                 sendUnsent();
                 long leftMs = deadlineMs - links.nowMs();
@@ -235,6 +236,7 @@ public final class ShareWorker<R> {
         assert isDecided() && isExact(context.settings());
         long deadlineMs = links.nowMs() + timeout.toMillis();
         long patienceMs = links.nowMs() + patience.toMillis();
+        ShareBudget whole = ShareBudget.ofWholeResponses(context.settings());
         var answeredBefore = new HashMap<Integer, Long>();
         sessions.forEach((broker, each) -> answeredBefore.put(broker, each.fetchesAnswered()));
         commitLater();
@@ -243,12 +245,12 @@ public final class ShareWorker<R> {
             member.polled();
             context.inbox().runAll();
             polledLockMs = lockMs;
-            Map<TopicPartition, List<R>> taken = take();
+            Map<TopicPartition, List<R>> taken = take(whole);
             sendUnsent();
             if (!taken.isEmpty()) return taken;
             long nowMs = links.nowMs();
             boolean isOver = nowMs >= deadlineMs && (nowMs >= patienceMs || haveAllAnswered(answeredBefore));
-            if (!isOver) fetch(deadlineMs - nowMs);
+            if (!isOver) fetch(whole, deadlineMs - nowMs);
             else if (sessions.values().stream().noneMatch(LeaderSession::isFetching)) return Map.of();
             beforeWait.run();
             context.inbox().await(WAIT_MS_MAX);
@@ -266,14 +268,15 @@ public final class ShareWorker<R> {
                 .anyMatch(it -> !it.renewed().isEmpty());
     }
 
-    /// Takes the records for one poll: whole [InFlightBatch]es, at most one per partition, until `max.poll.records` is
-    /// reached.
-    private Map<TopicPartition, List<R>> take() {
+    /// Takes the records for one poll: whole [InFlightBatch]es, at most one per partition, until `max.poll.records` or
+    /// the limit in bytes is reached.
+    private Map<TopicPartition, List<R>> take(ShareBudget within) {
+        pollBytesLeft = within.pollBytesMax();
         var taken = new LinkedHashMap<TopicPartition, List<R>>();
         ArrayDeque<InFlightBatch<R>> from = renewed.isEmpty() ? unpacked : renewed;
         int recordsMax = from == renewed
                 ? Integer.MAX_VALUE : context.settings().get(ConsumerSettings.MAX_POLL_RECORDS);
-        for (int count = 0; count < recordsMax && (!from.isEmpty() || from == unpacked && unpack()); ) {
+        for (int count = 0; count < recordsMax && (!from.isEmpty() || from == unpacked && unpack(within)); ) {
             InFlightBatch<R> next = from.peek();
             TopicPartition partition = next.partition.topicPartition();
             if (held.containsKey(partition) || next.failure() != null && count > 0) break;
@@ -294,16 +297,19 @@ public final class ShareWorker<R> {
         return taken;
     }
 
-    private boolean unpack() {
+    /// Records that were released unseen do not count, so a poll that takes nothing leaves nothing fetched.
+    private boolean unpack(ShareBudget within) {
         while (unpacked.isEmpty() && !fetched.isEmpty()) {
-            Fetched next = fetched.poll();
-            unpacked.addAll(ShareFetchDecoder.of(
-                    next.partition, next.broker, next.row, shape, context.settings().get(ConsumerSettings.CHECK_CRCS)));
+            ShareFetchDecoder<R> next = fetched.peek();
+            if (pollBytesLeft <= 0 && !held.isEmpty()) break;
+            unpacked.addAll(next.decode(held.isEmpty() ? within.pollBytesMax() : pollBytesLeft));
+            pollBytesLeft = next.bytesLeft();
+            if (next.isDone()) fetched.poll();
         }
         return !unpacked.isEmpty();
     }
 
-    private void fetch(long waitMs) {
+    private void fetch(ShareBudget within, long waitMs) {
         SortedMap<Integer, Set<TopicIdPartition>> wanted = leaders.of(member.assignment());
         boolean isExact = isExact(context.settings());
         // In record_limit mode only one fetch is in flight, and the brokers are used round-robin.
@@ -319,7 +325,8 @@ public final class ShareWorker<R> {
             counts.fetches.incrementAndGet();
             lastFetchedBroker = broker;
             int recordsMax = Math.clamp(wantedMax, 1, context.settings().get(ConsumerSettings.MAX_POLL_RECORDS));
-            session.fetch(at, wanted.get(broker), recordsMax, waitMs, takeUnsent(broker));
+            int bytesMax = within.responseBytes(isExact ? 1 : brokers.size());
+            session.fetch(at, wanted.get(broker), recordsMax, bytesMax, waitMs, takeUnsent(broker));
             if (isExact) return;
         }
     }
@@ -451,7 +458,8 @@ public final class ShareWorker<R> {
             short error = row.errorCode();
             if (error == Errors.NONE) {
                 counts.bytes.addAndGet(row.records().remaining());
-                fetched.add(new Fetched(partition, broker, row));
+                fetched.add(new ShareFetchDecoder<>(
+                        partition, broker, row, shape, context.settings().get(ConsumerSettings.CHECK_CRCS)));
             } else if (error == Errors.TOPIC_AUTHORIZATION_FAILED) {
                 failed(TopicRefusal.of(error, partition.topic()));
             } else if (error == Errors.UNKNOWN_SERVER_ERROR) {

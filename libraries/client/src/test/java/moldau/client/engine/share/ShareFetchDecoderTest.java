@@ -32,7 +32,7 @@ class ShareFetchDecoderTest {
             return at.offset();
         };
 
-        List<InFlightBatch<Long>> inFlightBatches = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
+        List<InFlightBatch<Long>> inFlightBatches = decoded(row, shape);
 
         assertEquals(List.of(List.of(0L), List.of(), List.of(2L)),
                 inFlightBatches.stream().map(InFlightBatch::records).toList());
@@ -68,7 +68,7 @@ class ShareFetchDecoderTest {
             }
         };
 
-        List<InFlightBatch<Long>> inFlightBatches = ShareFetchDecoder.of(PARTITION, 1, row, shape, true);
+        List<InFlightBatch<Long>> inFlightBatches = decoded(row, shape);
 
         assertEquals(List.of(List.of(0L), List.of()), inFlightBatches.stream().map(InFlightBatch::records).toList());
         assertSame(error, inFlightBatches.get(1).failure());
@@ -85,7 +85,7 @@ class ShareFetchDecoderTest {
             row = row.withRecords(builder.build(Head.DEFAULT));
         }
         DeliveryShape<Long> shape = (_, _, at, _) -> at.offset();
-        InFlightBatch<Long> inFlightBatch = ShareFetchDecoder.of(PARTITION, 1, row, shape, true).getFirst();
+        InFlightBatch<Long> inFlightBatch = decoded(row, shape).getFirst();
 
         inFlightBatch.decideRest(InFlightBatch.ACCEPT);
         InFlightBatch.Acks<Long> acks = inFlightBatch.takeAcks();
@@ -94,5 +94,9 @@ class ShareFetchDecoderTest {
                 new InFlightBatch.Range(1, 2, InFlightBatch.GAP)), acks.ranges());
         assertEquals(Set.of(0L, 1L, 2L), acks.offsets());
         assertEquals(1, acks.recordCount());
+    }
+
+    private static List<InFlightBatch<Long>> decoded(ShareFetchResponse.Partition row, DeliveryShape<Long> shape) {
+        return new ShareFetchDecoder<>(PARTITION, 1, row, shape, true).decode(Long.MAX_VALUE);
     }
 }
