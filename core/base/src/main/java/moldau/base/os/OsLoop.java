@@ -440,7 +440,7 @@ final class OsLoop implements Loop {
         boolean interrupted = false;
         while (thread.isAlive()) {
             try {
-                thread.join();
+                ThreadEnd.await(thread);
             } catch (InterruptedException e) {
                 interrupted = true;
             }

@@ -148,7 +148,7 @@ final class OsWork implements Work {
         }
         try {
             // They find no job and run nobody's code, so only a busy machine can hold them up.
-            for (Thread each : ending) each.join();
+            for (Thread each : ending) ThreadEnd.await(each);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import moldau.base.os.ThreadEnd;
 import moldau.client.common.KafkaException;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.errors.InterruptException;
@@ -61,7 +62,7 @@ public final class ParallelConsumer implements AutoCloseable {
     /// @throws KafkaException if it has failed, with the reason as its cause. That is a permanent error of the cluster,
     ///     a dead letter that cannot be written, or an `Error` from a handler.
     public void await() throws InterruptedException {
-        poller.join();
+        ThreadEnd.await(poller);
         Throwable failure = handlers.failure();
         if (failure != null) throw new KafkaException("The parallel consumer has stopped: " + failure, failure);
     }
@@ -73,7 +74,7 @@ public final class ParallelConsumer implements AutoCloseable {
         handlers.stop();
         if (handlers.isOneOfThem(Thread.currentThread())) return;
         try {
-            poller.join();
+            ThreadEnd.await(poller);
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
