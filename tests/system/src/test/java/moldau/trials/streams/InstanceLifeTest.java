@@ -23,8 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
 import moldau.client.common.MetricName;
+import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
+import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.Consumer;
 import moldau.client.consumer.ConsumerRecord;
@@ -381,6 +383,9 @@ class InstanceLifeTest {
                 "producer-metrics record-send-total", 2.0);
         Lab.until("counted", () -> streams.metrics().values().stream().filter(each -> each.metricValue().equals(
                 expected.get(each.metricName().group() + " " + each.metricName().name()))).count() == expected.size());
+        var failed = (KafkaMetric) streams.metrics().values().stream()
+                .filter(each -> each.metricName().name().equals("failed-stream-threads")).findFirst().orElseThrow();
+        assertTrue(!(failed.measurable() instanceof CumulativeSum), "Micrometer would add _total to its name");
         for (String name : List.of("client-state", "thread-state", "recording-level")) {
             var listed = streams.metrics().keySet().stream().filter(each -> each.name().equals(name)).toList();
             assertEquals(1, listed.size(), name);

@@ -13,7 +13,6 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.utils.AppInfoParser;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.KafkaStreams;
@@ -98,8 +97,8 @@ final class InstanceOverview {
                 .value("topology-description", "What Topology.describe() says.", () -> description)
                 .value("state", "The state of the instance.", () -> state.get().name())
                 .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
-                // Micrometer tells a counter by this class, where the name does not.
-                .add("failed-stream-threads", "Threads that have failed.", CumulativeSum.over(failedThreads::sum));
+                // As a counter, it would lose the name that release 0.6.0 has in Micrometer's Prometheus registry.
+                .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);
         // Dashboards for release 0.6.0 read these without the process id.
         MetricGroup ofClient = metrics.group("stream-metrics", "client-id", clientId);
         showNumbers(metrics, ofClient, ofClient, state);
