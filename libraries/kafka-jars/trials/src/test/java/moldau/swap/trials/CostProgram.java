@@ -1,6 +1,5 @@
 package moldau.swap.trials;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.nio.file.Path;
@@ -23,16 +22,12 @@ import org.apache.kafka.streams.StreamsBuilder;
 import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.TimeWindows;
 import org.apache.kafka.streams.processor.StateRestoreListener;
-import org.apache.kafka.streams.state.RocksDBConfigSetter;
-import org.rocksdb.CompactionOptionsUniversal;
-import org.rocksdb.Options;
 
 /// Works off a [DrawnBacklog] on Apache's jars or on ours. It prints the number of records, the
 /// most live heap in MB, and the most disk in KB.
 final class CostProgram implements StateRestoreListener {
 
     private static final int SAMPLES = 10;
-    private static final long REST_MS = 3_000;
     private static final int SLOW_RECORDS = 60;
     private static final long SLOW_NANOS = 20_000_000;
 
@@ -41,20 +36,6 @@ final class CostProgram implements StateRestoreListener {
     private final Path state;
     private final AtomicLong handled = new AtomicLong();
     private long heapBytes;
-    private long diskKb;
-
-    /// By default, RocksDB keeps up to four versions of the state in both libraries, and how many at the end is luck.
-    public static final class EagerCompaction implements RocksDBConfigSetter {
-
-        @Override
-        public void setConfig(String store, Options options, Map<String, Object> settings) {
-            options.setLevel0FileNumCompactionTrigger(2);
-            options.setCompactionOptionsUniversal(new CompactionOptionsUniversal().setMaxSizeAmplificationPercent(10));
-        }
-
-        @Override
-        public void close(String store, Options options) {}
-    }
 
     private CostProgram(String brokers, DrawnBacklog backlog, Path state) {
         this.brokers = brokers;
@@ -70,7 +51,7 @@ final class CostProgram implements StateRestoreListener {
             case CONSUME, CONSUME_WITH_PAUSES -> program.consume();
             case FORWARD, AGGREGATE, RESTORE -> program.stream();
         }
-        System.out.println(program.handled + " " + Math.ceilDiv(program.heapBytes, 1 << 20) + " " + program.diskKb);
+        System.out.println(program.handled + " " + Math.ceilDiv(program.heapBytes, 1 << 20) + " " + DiskPeak.kb());
     }
 
     private synchronized void handle() {
@@ -80,6 +61,7 @@ final class CostProgram implements StateRestoreListener {
         if (number % (backlog.records() / SAMPLES) != 0 && slow != SLOW_RECORDS) return;
         // Reading ahead gets the time that a slow program would give it.
         LockSupport.parkNanos(SLOW_NANOS);
+        DiskPeak.measure(state.toString());
         System.gc();
         heapBytes = Math.max(heapBytes, ManagementFactory.getMemoryPoolMXBeans().stream()
                 .map(MemoryPoolMXBean::getCollectionUsage).mapToLong(each -> each == null ? 0 : each.getUsed()).sum());
@@ -113,7 +95,7 @@ final class CostProgram implements StateRestoreListener {
         settings.putAll(Map.of("bootstrap.servers", brokers, "application.id", id, "state.dir", state.toString(),
                 "default.key.serde", Serdes.ByteArraySerde.class, "default.value.serde", Serdes.ByteArraySerde.class,
                 "processing.guarantee", backlog.isExactlyOnce() ? "exactly_once_v2" : "at_least_once",
-                "topology.optimization", "all", "rocksdb.config.setter", EagerCompaction.class));
+                "topology.optimization", "all", "rocksdb.config.setter", DiskPeak.class));
         var builder = new StreamsBuilder();
         if (backlog.work() == DrawnBacklog.Work.RESTORE) {
             commitAllInput(id);
@@ -136,11 +118,9 @@ final class CostProgram implements StateRestoreListener {
             });
             streams.start();
             while (handled.get() < backlog.records()) Thread.sleep(50);
-            // Disk is compared at rest. Flushes and compactions make it jump in both libraries, at different moments.
-            if (backlog.work() != DrawnBacklog.Work.FORWARD) Thread.sleep(REST_MS);
-            measureDisk();
+            DiskPeak.measure(state.toString());
         }
-        measureDisk();
+        DiskPeak.measure(state.toString());
     }
 
     private void commitAllInput(String group) throws Exception {
@@ -148,13 +128,6 @@ final class CostProgram implements StateRestoreListener {
         partitions().forEach(each -> ends.put(each, new OffsetAndMetadata(backlog.endOffset(each.partition()))));
         try (var admin = Admin.create(Map.of("bootstrap.servers", brokers))) {
             admin.alterConsumerGroupOffsets(group, ends).all().get();
-        }
-    }
-
-    /// Java cannot tell how many blocks a file has reserved.
-    private void measureDisk() throws IOException {
-        try (var lines = new ProcessBuilder("du", "-sk", state.toString()).start().inputReader()) {
-            diskKb = Math.max(diskKb, Long.parseLong(lines.readLine().split("\t")[0]));
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// One program works off a random backlog on Apache's jars and on ours. Ours must finish in a heap in which Apache's
-/// finishes, with at most a quarter more disk.
+/// finishes, with at most a quarter more disk at its peak.
 @Tag("long")
 @Tag("libraries")
 class CostTwinsTest {

@@ -33,8 +33,6 @@ final class HeldTask {
     final Set<TopicPartition> full = new HashSet<>();
     /// Whether the task's last time slice ended while it may have had more records to process.
     boolean isBusy;
-    /// When its stores' write-ahead logs are next trimmed, unless it processes a record before.
-    long trimAtMs = Long.MIN_VALUE;
     /// The task's count of processed records at its last checkpoint.
     long lastCount;
     /// Whether the task's restore progress has been published in the metadata of an offset commit.

@@ -13,7 +13,6 @@ import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.metrics.ThreadMeters;
-import moldau.streams.engine.store.StoreFiles;
 import moldau.streams.engine.store.ThreadMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
@@ -33,7 +32,6 @@ final class TaskWork {
     /// A turn also ends after this many records, so that the limits of memory are checked in time.
     private static final int TURN_RECORDS_MAX = 1_000;
     private static final long MOVE_REPORT_MS = 500;
-    private static final long IDLE_TRIM_MS = 1_000;
     private static final long IDLE_SEND_MS = 5;
     /// A poll that returns this many records suggests that more input is waiting.
     private static final int MANY_RECORDS = 500;
@@ -245,18 +243,11 @@ final class TaskWork {
         }
         long nanos = clock.nowNanos() - fromNanos;
         held.isBusy = isOver;
-        trimWhenIdle(held, count == 0, fromNanos / 1_000_000);
         held.progress.idle(count == 0, nowMs);
         task.meters().tookTurn(count, nanos - punctuatedNanos);
         meters.processed(count, nanos - punctuatedNanos);
         if (task.isPunctuationDue() || task.nextPunctuationMs() <= nowMs) punctuate(task, nowMs);
         return held.isBusy;
-    }
-
-    private static void trimWhenIdle(HeldTask held, boolean isIdle, long nowMs) {
-        if (isIdle && nowMs < held.trimAtMs) return;
-        held.trimAtMs = nowMs + IDLE_TRIM_MS;
-        if (isIdle) held.task.files().values().forEach(StoreFiles::trimLog);
     }
 
     /// Runs the task's pending punctuators, and returns the elapsed nanoseconds.

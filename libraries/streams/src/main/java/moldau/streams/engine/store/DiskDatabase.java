@@ -33,7 +33,7 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /// One RocksDB database of a store. In a task, writes are buffered in memory, and a commit writes them and the
-/// changelog offset as one batch to the write-ahead log. After any crash the database therefore matches the changelog
+/// changelog offset as one batch to the [WriteAheadLog]. After any crash the database therefore matches the changelog
 /// up to its saved offset. Its status stays "closed", so that Kafka Streams trusts it too.
 ///
 /// Outside a task there are no commits, so writes are applied immediately and without the write-ahead log.
@@ -48,7 +48,7 @@ final class DiskDatabase {
     private final File directory;
     private final DiskOptions options;
     private final WriteOptions writing;
-    private final WriteAheadLimit logLimit;
+    private final WriteAheadLog log;
     private final DiskFamilies families;
     private final ColumnFamilyHandle data;
     private final ColumnFamilyHandle offsets;
@@ -75,6 +75,7 @@ final class DiskDatabase {
     private Map<TopicPartition, Long> lastOffsets;
     private Position lastPosition;
     private boolean isHurried;
+    private boolean isCompressed;
 
     private enum Content {
         COMMITTED,
@@ -96,11 +97,11 @@ final class DiskDatabase {
         this.load = new DiskRestoreBuffer(MemoryShares.of(configs));
         this.options = new DiskOptions(errors.store(), configs, meters.statistics());
         this.writing = new WriteOptions().setDisableWAL(true);
-        this.logLimit = new WriteAheadLimit(() -> DiskFamilies.tableBytes(directory), System.nanoTime());
         DiskFamilies opened = null;
         try {
             opened = new DiskFamilies(directory, layout, options);
             families = opened;
+            log = new WriteAheadLog(opened, errors.isRebuildable(), this::startFlush);
             db = opened.db;
             data = opened.data;
             offsets = opened.offsets;
@@ -177,7 +178,6 @@ final class DiskDatabase {
     void hold(long bytesMax, Map<TopicPartition, Long> changelogOffsets) {
         assert bytesMax > 0 : bytesMax;
         waitingBytesMax = bytesMax;
-        writing.setDisableWAL(false);
         if (Arrays.equals(note(STATUS), number(0))) return;
         // This write is synced. Other segments may save later offsets, so a power failure must not lose this one.
         trust(changelogOffsets);
@@ -185,6 +185,7 @@ final class DiskDatabase {
 
     /// Notes durably that the database has what its changelogs have up to these offsets.
     void trust(Map<TopicPartition, Long> changelogOffsets) {
+        assert !log.isBypassed();
         writing.setDisableWAL(false).setSync(true);
         write(batch -> {
             batch.put(offsets, STATUS, number(0));
@@ -257,6 +258,11 @@ final class DiskDatabase {
         synchronized (load) {
             if (!isLoading) return;
             List<KeyValue<byte[], byte[]>> sorted = load.take();
+            if (!isCompressed && !options.isCompressionChosen() && RestoreCompression.pays(sorted)) {
+                mustBeOpen();
+                RestoreCompression.enable(families);
+                isCompressed = true;
+            }
             if (DiskRestoreBuffer.areMany(sorted)) ingest(sorted);
             else write(batch -> add(batch, sorted));
             isLoading = false;
@@ -289,10 +295,9 @@ final class DiskDatabase {
         mustBeOpen();
         try (WriteBatch batch = new WriteBatch()) {
             changes.fill(batch);
-            db.write(writing, batch);
+            if (waitingBytesMax > 0) log.write(writing, batch);
+            else db.write(writing, batch);
             if (memory() != null) memory().wrote(batch.getDataSize());
-            boolean isLogged = waitingBytesMax > 0;
-            if (isLogged && logLimit.isExceededBy(batch.getDataSize(), System.nanoTime())) families.flush(false);
         } catch (RocksDBException failed) {
             throw error("write", failed);
         }
@@ -376,6 +381,8 @@ final class DiskDatabase {
             batch.put(offsets, POSITION, DiskPosition.write(position, !isOfFirstRelease));
             if (catchesUp) batch.put(offsets, STATUS, number(0));
         });
+        // The files may say that they hold uncommitted writes, for which a crash would cost the whole store.
+        if (catchesUp && log.isBypassed()) flush();
         if (catchesUp) content = Content.COMMITTED;
         lastOffsets = Map.copyOf(changelogOffsets);
         lastPosition = position;
@@ -477,10 +484,9 @@ final class DiskDatabase {
                 () -> options.ownBlockBytes() + db.getAggregatedLongProperty("rocksdb.estimate-table-readers-mem"));
     }
 
-    /// As [StoreFiles#trimLog].
-    void trimLog() {
+    private void startFlush() {
         unlessClosing(() -> {
-            if (logLimit.isExceeded(System.nanoTime())) families.flush(false);
+            families.flush(false);
             return 0;
         });
     }
@@ -539,7 +545,7 @@ final class DiskDatabase {
         UNFLUSHED
     }
 
-    /// Makes closing skip the memtable flush, provided that the write-ahead log is in use.
+    /// Makes closing skip the memtable flush, provided that the write-ahead log has all commits.
     void hurry() {
         isHurried = waitingBytesMax > 0;
     }
@@ -567,7 +573,7 @@ final class DiskDatabase {
         long stamp = open.writeLock();
         try {
             if (closed) return;
-            // A corrupt database may refuse to flush. Its commits are in the write-ahead log.
+            // A corrupt database may refuse to flush. Its commits are in the write-ahead log or the changelog.
             End how = errors.isCorrupt() ? End.UNFLUSHED : end;
             try {
                 if (how != End.UNFLUSHED) writeRestored();
@@ -590,7 +596,7 @@ final class DiskDatabase {
             switch (end) {
                 case WHOLE -> {
                     if (waitingBytesMax == 0) db.put(offsets, writing, STATUS, number(0));
-                    if (!isHurried) families.flush();
+                    if (!isHurried || log.isBypassed()) families.flush();
                 }
                 case ABANDONED -> families.flush();
                 case UNFLUSHED -> db.setDBOptions(MutableDBOptions.builder()

@@ -24,6 +24,10 @@ final class DiskErrors {
         return store;
     }
 
+    boolean isRebuildable() {
+        return recovery.isRebuildable();
+    }
+
     boolean isCorrupt() {
         return isCorrupt;
     }

@@ -99,6 +99,10 @@ final class DiskFamilies {
         return tables == null ? 0 : Stream.of(tables).mapToLong(File::length).sum();
     }
 
+    long tableBytes() {
+        return tableBytes(directory);
+    }
+
     /// Whether a database has lost its `CURRENT` file. A half-created database differs in having no SST files yet.
     static boolean hasLostCurrent(File directory) {
         return !new File(directory, CURRENT).exists() && !new File(directory, DELETING).exists()
@@ -156,6 +160,12 @@ final class DiskFamilies {
             entries.status();
             return !entries.isValid();
         }
+    }
+
+    /// Whether all writes are in SST files. The order of the questions follows the way that writes take.
+    boolean areFlushed() throws RocksDBException {
+        return db.getAggregatedLongProperty("rocksdb.num-entries-active-mem-table") == 0
+                && db.getAggregatedLongProperty("rocksdb.num-immutable-mem-table") == 0;
     }
 
     /// Flushes the memtables of all column families to SST files.

@@ -34,7 +34,14 @@ final class DiskOptions {
     private static final int MEMORY_BLOOMS = 4096;
 
     private final String store;
-    private final Options given = new Options();
+    private boolean isCompressionChosen;
+    private final Options given = new Options() {
+        @Override
+        public Options setCompressionType(CompressionType type) {
+            isCompressionChosen = true;
+            return super.setCompressionType(type);
+        }
+    };
     /// The process-wide RocksDB memory. Null if no memory limit is set.
     private final DiskMemory shared;
     /// This database's own block cache. Null if the process has a shared one.
@@ -70,6 +77,7 @@ final class DiskOptions {
         // search.
         given.setMemtablePrefixBloomSizeRatio(MEMORY_BLOOM_SHARE).setMemtableWholeKeyFiltering(true);
         given.setCompressionType(CompressionType.NO_COMPRESSION);
+        isCompressionChosen = false;
         given.setCompactionStyle(CompactionStyle.UNIVERSAL);
         given.setMaxWriteBufferNumber(3);
         if (statistics != null) given.setStatistics(statistics);
@@ -122,6 +130,11 @@ final class DiskOptions {
     /// Returns an object that is the same for all databases that are known to share their block cache.
     Object blockCache() {
         return tables.blocks == null ? this : tables.blocks;
+    }
+
+    /// Whether the config setter has set a compression type, even if that is none.
+    boolean isCompressionChosen() {
+        return isCompressionChosen;
     }
 
     long ownBlockBytes() {

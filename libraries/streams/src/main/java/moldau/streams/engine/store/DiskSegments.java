@@ -273,11 +273,6 @@ final class DiskSegments implements DiskDatabases {
     }
 
     @Override
-    public void trimLog() {
-        all().values().forEach(DiskDatabase::trimLog);
-    }
-
-    @Override
     public void verify() {
         all().values().forEach(DiskDatabase::verify);
     }

@@ -101,11 +101,6 @@ final class DiskSingle implements DiskDatabases {
     }
 
     @Override
-    public void trimLog() {
-        base.trimLog();
-    }
-
-    @Override
     public void verify() {
         base.verify();
     }

@@ -25,8 +25,6 @@ public interface StoreFiles {
     /// Makes closing skip the memtable flush and rely on the write-ahead log, because tasks are waiting for the close.
     void hurry();
 
-    /// Frees a large write-ahead log in the background, because the task is idle.
-    void trimLog();
     /// Reads all table files and compares their checksums. Callable from any thread.
     ///
     /// @throws CorruptStoreException if a checksum is wrong; the task is notified too
