@@ -1,6 +1,7 @@
 package moldau.broker;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import moldau.base.Endpoint;
 import moldau.broker.config.BrokerSettings;
@@ -10,9 +11,8 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.BoundListener;
 import moldau.replication.raft.Voter;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.Capability;
 import moldau.state.cluster.Features;
-import moldau.state.cluster.LogComparison;
-import moldau.state.cluster.PlannedChanges;
 import moldau.state.cluster.Sorted;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerRegistrationRequest;
@@ -89,7 +89,7 @@ final class Advertised {
     }
 
     private static Sorted<String, BrokerImage.FeatureRange> supported(NodeSettings node) {
-        var ours = new BrokerImage.FeatureRange((short) 0, BrokerImage.MOLDAU_GROUP_ACLS);
+        var ours = new BrokerImage.FeatureRange((short) 0, Capability.GROUP_ACLS.level());
         return Features.supported(node.settings().get(BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE))
                 .with(BrokerImage.MOLDAU_FEATURE, ours);
     }
@@ -98,12 +98,11 @@ final class Advertised {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
-        features.add(new BrokerRegistrationRequest.Feature(LogComparison.FEATURE, (short) 0, (short) 1));
-        features.add(new BrokerRegistrationRequest.Feature(PlannedChanges.FEATURE, (short) 0, (short) 1));
-        if (FastFailover.shortensSessions(node.settings())) {
-            features.add(
-                    new BrokerRegistrationRequest.Feature(BrokerImage.FAST_FAILOVER_FEATURE, (short) 0, (short) 1));
-        }
+        var capabilities = EnumSet.of(Capability.LOG_REPORTS, Capability.PURGE_REPORTS, Capability.HANDOVER);
+        if (FastFailover.shortensSessions(node.settings())) capabilities.add(Capability.FAST_FAILOVER);
+        capabilities.stream()
+                .map(each -> new BrokerRegistrationRequest.Feature(each.feature(), (short) 0, each.level()))
+                .distinct().forEach(features::add);
         return features;
     }
 }

@@ -5,8 +5,8 @@ import moldau.log.Log;
 import moldau.log.Purges;
 import moldau.replication.isr.Following;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.Capability;
 import moldau.state.cluster.Directories;
-import moldau.state.cluster.LogComparison;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.message.FetchResponse;
 import org.slf4j.Logger;
@@ -90,7 +90,7 @@ final class FreshCopy {
     /// False for a leader that runs Apache Kafka or Moldau up to 0.5.0.
     private boolean reportsPurges() {
         BrokerImage leader = partition.shard().image().broker(following.leader());
-        return leader == null ? following.isLeaderMoldau() : leader.features().has(LogComparison.FEATURE);
+        return leader == null ? following.isLeaderMoldau() : leader.has(Capability.PURGE_REPORTS);
     }
 
     private Verdict discard(long leaderStart, String why) {

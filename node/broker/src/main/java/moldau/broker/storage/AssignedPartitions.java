@@ -25,8 +25,6 @@ import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.KeptTopics;
-import moldau.state.cluster.LeaderPins;
-import moldau.state.cluster.OwnSettings;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
@@ -430,8 +428,7 @@ public final class AssignedPartitions {
         if (!registered && self.isIn(delta.after())) begin(delta.after());
         boolean allTopics = false;
         for (ConfigResource resource : delta.configs()) {
-            allTopics |= resource.type() == ConfigResource.BROKER && !resource.equals(OwnSettings.BACKUP)
-                    && !resource.equals(KeptTopics.RESOURCE) && !resource.equals(LeaderPins.RESOURCE);
+            allTopics |= resource.type() == ConfigResource.BROKER && !resource.isReserved();
             if (resource.type() == ConfigResource.TOPIC) retune(delta.after().topic(resource.name()), delta.after());
         }
         if (allTopics) for (var entry : delta.after().topics()) retune(entry.getValue(), delta.after());

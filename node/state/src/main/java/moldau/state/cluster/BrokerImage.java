@@ -28,25 +28,21 @@ public record BrokerImage(
         List<Uuid> directories,
         List<Uuid> cordoned) {
 
-    /// Moldau's nodes list this among the features that they support. It is never finalized, so it binds nobody.
+    /// Moldau's nodes know each other by this feature. Like that of a [Capability], it is never finalized.
     public static final String MOLDAU_FEATURE = "moldau.version";
-    /// The level of [#MOLDAU_FEATURE] from which a node enforces ACLs for groups. Controllers list it from here on.
-    public static final short MOLDAU_GROUP_ACLS = 2;
 
-    /// A broker lists this too if it watches its peers, and may be taken out before its session ends.
-    public static final String FAST_FAILOVER_FEATURE = "moldau.leader.pins";
-    /// What release 0.5.0 lists instead. Its brokers ask for no [LeaderPins] and its controllers respect none, so the
-    /// names differ, and each side judges the other by Kafka's timeouts.
-    private static final String UNPINNED_FAILOVER_FEATURE = "moldau.fast.failover";
+    public boolean has(Capability capability) {
+        return isMoldau() && capability.isIn(features);
+    }
 
     /// False for a broker that is to be judged by Kafka's timeouts alone.
     public boolean hasFastFailover() {
-        return isMoldau() && features.has(FAST_FAILOVER_FEATURE);
+        return has(Capability.FAST_FAILOVER);
     }
 
     /// Whether some controller, perhaps an earlier one, may fence the broker before its session ends.
     boolean mayBeFencedEarly() {
-        return hasFastFailover() || features.has(UNPINNED_FAILOVER_FEATURE);
+        return hasFastFailover() || has(Capability.UNPINNED_FAILOVER);
     }
 
     /// False for an Apache broker, and for a broker of a release that did not say.

@@ -25,6 +25,11 @@ public record ConfigResource(byte type, String name) implements Comparable<Confi
         return new ConfigResource(GROUP, name);
     }
 
+    /// Whether it is a broker that cannot exist, whose settings hold state of Moldau's own.
+    public boolean isReserved() {
+        return type == BROKER && name.startsWith("-");
+    }
+
     @Override
     public int compareTo(ConfigResource other) {
         int order = Byte.compare(type, other.type);

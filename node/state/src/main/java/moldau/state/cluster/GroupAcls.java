@@ -18,8 +18,8 @@ public final class GroupAcls {
     /// Whether a deny ACL for a group keeps this broker from joining. A cluster that does not enforce these ACLs yet
     /// keeps nobody out, because its older brokers must be able to restart during an upgrade.
     public static boolean keepOut(ClusterImage image, BrokerRegistrationRequest broker) {
-        boolean enforces = broker.features().stream().anyMatch(each -> each.name().equals(BrokerImage.MOLDAU_FEATURE)
-                && each.maxSupportedVersion() >= BrokerImage.MOLDAU_GROUP_ACLS);
+        boolean enforces = broker.features().stream()
+                .anyMatch(each -> Capability.GROUP_ACLS.isAnnouncedBy(each.name(), each.maxSupportedVersion()));
         return !enforces && whyNotEnforced(image).isEmpty() && anyDenies(image);
     }
 
@@ -37,17 +37,12 @@ public final class GroupAcls {
                     + Features.metadataName(Features.METADATA_3_7_IV0) + ". Upgrade that feature first.";
         }
         for (var each : image.controllers()) {
-            if (!enforces(each.getValue().features())) return older("Controller " + each.getKey());
+            if (!Capability.GROUP_ACLS.isIn(each.getValue().features())) return older("Controller " + each.getKey());
         }
         for (var each : image.brokers()) {
-            if (!enforces(each.getValue().features())) return older("Broker " + each.getKey());
+            if (!Capability.GROUP_ACLS.isIn(each.getValue().features())) return older("Broker " + each.getKey());
         }
         return "";
-    }
-
-    private static boolean enforces(Sorted<String, BrokerImage.FeatureRange> features) {
-        BrokerImage.FeatureRange range = features.get(BrokerImage.MOLDAU_FEATURE);
-        return range != null && range.max() >= BrokerImage.MOLDAU_GROUP_ACLS;
     }
 
     private static String older(String node) {

@@ -129,7 +129,8 @@ public final class KeptTopics {
 
     public static KeptTopic.Replicas replicas(ClusterImage image, Uuid id, int broker) {
         String text = image.config(RESOURCE).get(part(id, BROKER) + broker);
-        return text == null ? KeptTopic.Replicas.UNKNOWN : KeptTopic.Replicas.valueOf(text);
+        for (KeptTopic.Replicas each : KeptTopic.Replicas.values()) if (each.name().equals(text)) return each;
+        return KeptTopic.Replicas.UNKNOWN;
     }
 
     /// Whether the broker has found its replicas again since its last start.

@@ -22,6 +22,8 @@ import moldau.wire.record.MetadataRecord;
 ///   pins/<broker id> = <broker epoch> <version> <topic id>,<topic id>,...      or * for all topics
 /// ```
 ///
+/// A later release may append fields and add other keys, which are ignored here.
+///
 /// @param version is counted by the broker, so that a late heartbeat cannot undo a newer one
 /// @param topics null for all
 public record LeaderPins(long version, Set<Uuid> topics) {
@@ -30,6 +32,9 @@ public record LeaderPins(long version, Set<Uuid> topics) {
     /// A broker that asks for more has all topics pinned, which keeps its record small.
     public static final int TOPICS_MAX = 256;
 
+    /// Stands for a value that cannot be read, and is safe on both sides. The controller replaces no leader on
+    /// suspicion, and the broker finds none of its requests confirmed. Its next heartbeat replaces the value.
+    private static final LeaderPins UNREADABLE = new LeaderPins(0, null);
     private static final String KEY = "pins/";
     private static final String ALL = "*";
 
@@ -37,10 +42,16 @@ public record LeaderPins(long version, Set<Uuid> topics) {
     public static LeaderPins of(ClusterImage image, int brokerId) {
         String value = image.config(RESOURCE).get(KEY + brokerId);
         BrokerImage broker = image.broker(brokerId);
-        if (value == null || broker == null || !value.startsWith(broker.epoch() + " ")) return NONE;
+        if (value == null || broker == null) return NONE;
         String[] fields = value.split(" ");
-        return new LeaderPins(Long.parseLong(fields[1]), fields[2].equals(ALL) ? null
-                : Arrays.stream(fields[2].split(",")).map(Uuid::parse).collect(Collectors.toSet()));
+        if (fields.length < 3) return UNREADABLE;
+        try {
+            if (Long.parseLong(fields[0]) != broker.epoch()) return NONE;
+            return new LeaderPins(Long.parseLong(fields[1]), fields[2].equals(ALL) ? null
+                    : Arrays.stream(fields[2].split(",", -1)).map(Uuid::parse).collect(Collectors.toSet()));
+        } catch (IllegalArgumentException _) {
+            return UNREADABLE;
+        }
     }
 
     /// Returns a test for the topics that any broker has pinned, since their producers may turn to any leader. A fenced
@@ -66,14 +77,20 @@ public record LeaderPins(long version, Set<Uuid> topics) {
         String key = KEY + request.brokerId();
         String value = value(request);
         LeaderPins stored = of(image, request.brokerId());
-        boolean isNewer = stored.equals(NONE) || request.pinsVersion() > stored.version;
+        boolean isNewer = stored.equals(NONE) || stored == UNREADABLE || request.pinsVersion() > stored.version;
         if (isNewer && (value != null || image.config(RESOURCE).has(key))) records.add(setting(key, value));
         image.config(RESOURCE).each((other, _) -> {
-            boolean isGone = other.startsWith(KEY)
-                    && image.broker(Integer.parseInt(other.substring(KEY.length()))) == null;
-            if (isGone) records.add(setting(other, null));
+            if (isOfUnregisteredBroker(image, other)) records.add(setting(other, null));
         });
         return records;
+    }
+
+    private static boolean isOfUnregisteredBroker(ClusterImage image, String key) {
+        try {
+            return key.startsWith(KEY) && image.broker(Integer.parseInt(key.substring(KEY.length()))) == null;
+        } catch (NumberFormatException _) {
+            return false;
+        }
     }
 
     private static String value(BrokerHeartbeatRequest request) {

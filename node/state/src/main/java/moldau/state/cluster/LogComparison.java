@@ -23,8 +23,6 @@ import moldau.wire.record.MetadataRecord;
 /// `min.insync.replicas` promises a second copy, it elects as soon as all replicas have reported. It does the same if
 /// all of them are empty, because waiting could save nothing then.
 public final class LogComparison {
-    /// A broker lists this among its features if it reports its logs.
-    public static final String FEATURE = "moldau.log.comparison";
     public static final String WAIT_SETTING = "moldau.election.wait.ms";
     public static final int WAIT_MS_DEFAULT = 60_000;
 
@@ -80,7 +78,7 @@ public final class LogComparison {
     public static boolean appliesTo(ClusterImage image, PartitionImage partition) {
         Ids replicas = partition.replicas();
         return replicas.size() > 1 && replicas.where(id -> image.broker(id) instanceof BrokerImage broker
-                && !(broker.isMoldau() && broker.features().has(FEATURE))).isEmpty();
+                && !broker.has(Capability.LOG_REPORTS)).isEmpty();
     }
 
     Decision<MetadataRecord, AssignReplicasToDirsResponse> report(

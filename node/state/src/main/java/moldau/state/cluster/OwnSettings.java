@@ -90,11 +90,15 @@ public final class OwnSettings {
         return resource.type() == ConfigResource.GROUP && fits ? name : null;
     }
 
-    /// @return null if it is a topic that has been deleted
+    /// @return null if it is a topic that has been deleted, or the name cannot be read
     private static ConfigResource owner(ClusterImage image, String name) {
         if (name.startsWith(GROUP)) return ConfigResource.group(name.substring(GROUP.length()));
-        TopicImage topic = name.startsWith(TOPIC) ? image.topic(Uuid.parse(name.substring(TOPIC.length()))) : null;
-        return topic == null ? null : ConfigResource.topic(topic.name());
+        try {
+            TopicImage topic = name.startsWith(TOPIC) ? image.topic(Uuid.parse(name.substring(TOPIC.length()))) : null;
+            return topic == null ? null : ConfigResource.topic(topic.name());
+        } catch (IllegalArgumentException _) {
+            return null;
+        }
     }
 
     private static ConfigRecord backup(String name, String value) {

@@ -27,8 +27,6 @@ import moldau.wire.record.RemoveTopicRecord;
 /// of its registration that changes nothing. Only the active controller knows what waits: after a failover the request
 /// is sent again.
 public final class PlannedChanges {
-    /// A broker lists this among its features if it drains partitions on request. Others are replaced at once.
-    public static final String FEATURE = "moldau.handover";
     /// This is longer than a leader waits for its followers, so it ends only for a leader that does not respond.
     public static final long WAIT_MS_MAX = 3_000;
     /// Beyond this many, the oldest changes stop waiting.
@@ -234,6 +232,6 @@ public final class PlannedChanges {
     }
 
     static boolean handsOver(ClusterImage image, int broker) {
-        return image.broker(broker) instanceof BrokerImage it && it.isMoldau() && it.features().has(FEATURE);
+        return image.broker(broker) instanceof BrokerImage it && it.has(Capability.HANDOVER);
     }
 }

@@ -27,7 +27,7 @@ final class GroupAclsTest {
     /// The levels of `moldau.version` that the nodes of each kind list.
     private static final short APACHE = 0;
     private static final short EARLIER = 1;
-    private static final short CURRENT = BrokerImage.MOLDAU_GROUP_ACLS;
+    private static final short CURRENT = Capability.GROUP_ACLS.level();
 
     private Stage stage = new Stage();
 

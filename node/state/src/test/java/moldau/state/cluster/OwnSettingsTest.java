@@ -68,6 +68,13 @@ final class OwnSettingsTest {
     }
 
     @Test
+    void aBackupWithAnUnreadableNameIsPassedOver() {
+        ClusterImage image = with(stage.image(),
+                List.of(new ConfigRecord(ConfigResource.BROKER, OwnSettings.BACKUP.name(), "topic/?/moldau.x", "1")));
+        assertEquals(image, afterApache(image));
+    }
+
+    @Test
     void aSettingThatWasRemovedDoesNotComeBack() {
         set(ORDERS, "moldau.durability", null);
         assertEquals(Map.of("retention.ms", "5"), afterApache(stage.image()).config(ORDERS).toMap());

@@ -32,7 +32,7 @@ class PlannedChangesTest {
         stage.controller.onHandoverTimeout((leader, partitions) -> warnings.add(leader + " " + partitions));
         for (int broker = 1; broker <= 3; broker++) {
             var features = new ArrayList<>(Stage.registration(broker, 1).features());
-            for (String each : List.of(BrokerImage.MOLDAU_FEATURE, PlannedChanges.FEATURE)) {
+            for (String each : List.of(BrokerImage.MOLDAU_FEATURE, Capability.HANDOVER.feature())) {
                 features.add(new BrokerRegistrationRequest.Feature(each, (short) 0, (short) 1));
             }
             stage.register(Stage.registration(broker, 1).withFeatures(features));

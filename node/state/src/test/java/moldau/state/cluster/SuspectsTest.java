@@ -23,6 +23,7 @@ import moldau.wire.message.BrokerHeartbeatResponse;
 import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 import moldau.wire.message.BrokerRegistrationRequest;
 import moldau.wire.message.ElectLeadersRequest;
+import moldau.wire.record.ConfigRecord;
 import org.junit.jupiter.api.Test;
 
 class SuspectsTest {
@@ -356,6 +357,37 @@ class SuspectsTest {
     }
 
     @Test
+    void unreadablePinsPinEverythingAndConfirmNothingUntilTheNextHeartbeat() {
+        three();
+        long epoch = stage.image().broker(1).epoch();
+        for (String value : List.of("", " ", "v2 1 *", epoch + " 9", epoch + " x *", epoch + " 9 ?", epoch + " 9 ,")) {
+            ClusterImage image = withPinSetting("pins/1", value);
+
+            assertEquals(new LeaderPins(0, null), LeaderPins.of(image, 1), value);
+            assertEquals(List.of(pinSetting("pins/1", null)), LeaderPins.changes(image, stage.beat(1)), value);
+        }
+    }
+
+    @Test
+    void fieldsAndKeysThatALaterReleaseAddsToPinsAreIgnored() {
+        three();
+        String value = stage.image().broker(1).epoch() + " 9 " + topicId() + " more";
+
+        assertEquals(new LeaderPins(9, Set.of(topicId())), LeaderPins.of(withPinSetting("pins/1", value), 1));
+        assertEquals(List.of(), LeaderPins.changes(withPinSetting("pins/1/more", "x"), stage.beat(1)));
+    }
+
+    private ClusterImage withPinSetting(String key, String value) {
+        var fold = new ClusterFold(stage.image());
+        fold.apply(pinSetting(key, value));
+        return fold.image();
+    }
+
+    private static ConfigRecord pinSetting(String key, String value) {
+        return new ConfigRecord(ConfigResource.BROKER, LeaderPins.RESOURCE.name(), key, value);
+    }
+
+    @Test
     void aSilentFollowerStaysWithALeaderThatKeepsKafkasTimeouts() {
         three();
         stage.start(4);
@@ -396,7 +428,7 @@ class SuspectsTest {
     private static BrokerRegistrationRequest registration(int broker, long incarnation, String rack) {
         BrokerRegistrationRequest plain = Stage.registration(broker, incarnation);
         var features = new ArrayList<>(plain.features());
-        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, BrokerImage.FAST_FAILOVER_FEATURE)) {
+        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, Capability.FAST_FAILOVER.feature())) {
             features.add(new BrokerRegistrationRequest.Feature(each, (short) 0, (short) 1));
         }
         return plain.withFeatures(features).withRack(rack);

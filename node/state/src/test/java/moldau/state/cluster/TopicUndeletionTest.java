@@ -180,7 +180,7 @@ final class TopicUndeletionTest {
     @Test
     void anOutcomeWaitsForTheSessionOfABrokerThatWasFencedEarly() {
         var features = new ArrayList<>(Stage.registration(1, 1).features());
-        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, BrokerImage.FAST_FAILOVER_FEATURE)) {
+        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, Capability.FAST_FAILOVER.feature())) {
             features.add(new BrokerRegistrationRequest.Feature(each, (short) 0, (short) 1));
         }
         stage.register(Stage.registration(1, 1).withIncarnationId(stage.image().broker(1).incarnation())
