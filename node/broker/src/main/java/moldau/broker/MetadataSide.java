@@ -13,6 +13,7 @@ import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.QuorumView;
 import moldau.broker.controller.Vettings;
 import moldau.broker.failover.Failovers;
+import moldau.broker.metadata.EssentialMarks;
 import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
@@ -134,6 +135,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         if (!feed.inTransaction()) ownChanges.reached(feed.image());
         authentications.accept(feed.image());
         upToDate = upToDate || log.isUpToDate(endOffset);
+        if (upToDate) EssentialMarks.check(feed.image());
         boolean shown = upToDate && feed.publish();
         if (shown || kraftVersion != log.kraftVersion()) {
             kraftVersion = log.kraftVersion();

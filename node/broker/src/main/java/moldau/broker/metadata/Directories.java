@@ -69,6 +69,7 @@ public final class Directories {
     /// Makes what is missing, locks all, reads and checks. Blocks.
     ///
     /// @throws DirectoryRefused saying what to do; nothing stays locked then
+    /// @throws NewerMetadata likewise, before anything is changed
     public Found open(int nodeId) {
         Map<LogDir, MetaProperties> found = new TreeMap<>();
         Map<LogDir, DiskFault> offline = new TreeMap<>();
@@ -89,6 +90,7 @@ public final class Directories {
             disk.createDirectory(Path.ROOT);
             disk.lock();
             locked.add(dir);
+            EssentialMarks.check(disk);
             MetaProperties properties = MetaProperties.read(disk);
             if (properties != null) found.put(dir, properties);
         } catch (DiskFault fault) {

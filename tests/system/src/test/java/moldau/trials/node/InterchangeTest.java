@@ -1,12 +1,17 @@
 package moldau.trials.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,11 +19,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import moldau.broker.metadata.EssentialMarks;
 import moldau.history.NodeHistory;
+import moldau.wire.WireWriter;
+import moldau.wire.record.ConfigRecord;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +89,58 @@ class InterchangeTest {
             assertEquals(List.of(), node.errors());
             node.stop();
         }
+    }
+
+    @Test
+    void marksOfEssentialStateKeepOutOurNodeAndNotApacheKafka() throws Exception {
+        try (var node = NodeProcess.in(home).start()) {
+            DurabilityTest.create(node, new NewTopic("turns", 1, (short) 1));
+            DurabilityTest.send(node, "turns", "ours");
+            node.stop();
+            Path metadata = node.data().resolve("__cluster_metadata-0");
+            long markOffset = appendMark(metadata.resolve("00000000000000000000.log"), "9.1.0 Release all holds.");
+            Path file = Files.writeString(node.data().resolve(EssentialMarks.FILE.name()), "packs=9.2.0 Unpack it.\n");
+
+            Process apache = apache(node, "broker", "kafka.Kafka",
+                    node.properties("metadata.log.max.snapshot.interval.ms=500").toString());
+            try {
+                awaitBroker(node, apache);
+                assertEquals(List.of("ours"), values(node, "turns"));
+                while (apache.isAlive() && newestSnapshot(metadata) <= markOffset) NodeProcess.pause();
+            } finally {
+                apache.destroy();
+                if (!apache.waitFor(60, TimeUnit.SECONDS)) apache.destroyForcibly();
+            }
+
+            assertRefuses(node, "'packs' needs Moldau 9.2.0 or later. Remedy: Unpack it.");
+            Files.delete(file);
+            assertRefuses(node, "'holds' needs Moldau 9.1.0 or later. Remedy: Release all holds.");
+        }
+    }
+
+    /// Writes what the controller of a later release would, and returns its offset.
+    private static long appendMark(Path segment, String value) throws IOException {
+        RecordBatch last = MemoryRecords.readableRecords(ByteBuffer.wrap(Files.readAllBytes(segment))).lastBatch()
+                .orElseThrow();
+        var out = new WireWriter().begin();
+        new ConfigRecord(EssentialMarks.RESOURCE.type(), EssentialMarks.RESOURCE.name(), "holds", value)
+                .writeFramed(out, 0);
+        try (var log = FileChannel.open(segment, StandardOpenOption.APPEND)) {
+            log.write(MemoryRecords.withRecords(last.nextOffset(), Compression.NONE, last.partitionLeaderEpoch(),
+                    new SimpleRecord(last.maxTimestamp(), out.toBytes())).buffer());
+        }
+        return last.nextOffset();
+    }
+
+    private static long newestSnapshot(Path metadata) {
+        return Arrays.stream(metadata.toFile().list()).filter(each -> each.endsWith(".checkpoint"))
+                .mapToLong(each -> Long.parseLong(each.split("-")[0])).max().orElse(0);
+    }
+
+    private static void assertRefuses(NodeProcess node, String remedy) throws Exception {
+        assertThrows(AssertionError.class, node::start);
+        assertEquals(1, node.process().exitValue());
+        assertTrue(node.text().contains("M-2025") && node.text().contains(remedy), node.text());
     }
 
     /// Starts Apache Kafka on the directory, finds what is there, adds to it, stops it.
