@@ -66,3 +66,14 @@ last_value_of_each_key() { awk '{ last[$1] = $2 } END { for (key in last) print 
 offsets_of() { # TOOL GROUP
   kafka "$1" --describe --group "$2" | awk -v group="$2" '$1 == group { print $1, $2, $3, $4, $5 }' | sort
 }
+
+# A node that has just started may still be loading its coordinators and its remote log metadata.
+reads_as_expected() { # RECIPE_DIRECTORY DIRECTORY
+  for _ in 1 2 3; do
+    read_back "$2" 2> "$SCRATCH/errors" | diff "$1/expected.txt" - > "$SCRATCH/difference"
+    [ "${PIPESTATUS[1]}" != 0 ] || return 0
+    sleep 2
+  done
+  cat "$SCRATCH/difference" "$SCRATCH/errors"
+  return 1
+}
