@@ -11,7 +11,7 @@ import moldau.wire.WireWriter;
 public final class NodePassTag {
     /// The number is far above the tags that Apache Kafka assigns, which count up from 0.
     private static final int TAG = 0x4d4f;
-    private static final int SECOND_TAG = TAG + 1;
+    private static final int SECOND_TAG = 0x4d50;
 
     private NodePassTag() {}
 

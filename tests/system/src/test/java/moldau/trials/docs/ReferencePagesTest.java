@@ -35,6 +35,11 @@ class ReferencePagesTest {
         check("stability.md", StabilityPage.text());
     }
 
+    @Test
+    void extensions() throws IOException {
+        check("extensions.md", ExtensionsPage.text());
+    }
+
     private static void check(String name, String generated) throws IOException {
         Path file = Page.ROOT.resolve("docs/reference/" + name);
         if (WRITES) Files.writeString(file, NOTICE + generated);

@@ -1,0 +1,777 @@
+# Everything that Moldau adds to Apache Kafka's formats. .ci/write-docs makes docs/reference/extensions.md of it, and
+# DeclaredExtensionsTest fails if the code has more or less than this. An entry has these fields:
+#
+#   names       as the page shows them, with <placeholders>
+#   code        what the test finds in the code, only where that differs from the names
+#   since       the first release that has it
+#   purpose     what it means
+#   apache      what Apache Kafka does with it
+#   older       what the releases before `since` do with it
+#   downgrade   the step before a return to such a release, only where ignoring the extension does harm
+#   mark        its name in EssentialMarks, which every `downgrade` after 0.7.0 needs
+#
+# No test can find the extensions of a section with `scanned: false`, so take care to add them.
+
+introduction: |
+  # Extensions of Kafka's formats
+
+  Moldau can share a cluster and a data directory with Apache Kafka, so it adds no API and no type of metadata record. This page
+  lists what it does add, since which release, and what Apache Kafka and earlier releases do with it. To see what your own cluster
+  would lose, run [`moldau cluster extensions`](../get-started/migrate-from-kafka.md#roll-back-to-apache-kafka).
+
+  A released name or number keeps its meaning. A stored text of several fields can get more fields at its end, and any other change
+  takes a new name.
+
+  ## Essential state
+
+  State is essential if a node that ignored it could lose records, or serve wrong ones. Every release after 0.7.0 that adds such state
+  also stores a mark while the feature is in use. From 0.7.0 on, a node that finds a mark which it does not know
+  [stops and prints the remedy](../operate/upgrade.md#downgrade). Apache Kafka, and Moldau up to 0.6.0, keep marks and ignore them.
+
+  A mark has the form `<name>=<release> <remedy>`, where the remedy is one line of at most 256 characters. It is stored before the
+  state that it protects, and removed after it. There are two places:
+
+  | place | when a node checks it |
+  |---|---|
+  | A line of the file `moldau-essential` in a log directory | At its start, before it opens any log. |
+  | A setting of broker -8, written outside metadata transactions | When it has caught up with the metadata, before it opens a partition, and after every later change. |
+
+  A controller sets a mark only while no registered node of Moldau is too old for it, because that node would stop.
+
+sections:
+  - title: Features
+    text: |
+      A node lists these features in its registration, each with its highest level, to tell the others what it can do. They are never
+      finalized, because Apache Kafka's nodes could not join then. An Apache Kafka controller stores them, and logs a harmless warning.
+    entries:
+      - names: [moldau.version 1]
+        code: [moldau.version]
+        since: 0.4.0
+        purpose: The node runs Moldau.
+        apache: Its brokers lack it, so they cannot join during mirroring, and no deleted topic is kept beside them.
+        older: The same.
+      - names: [moldau.version 2]
+        since: 0.5.0
+        purpose: The node enforces ACLs for groups, which have principals of the form `Group:<name>`.
+        apache: It matches these ACLs with nobody. Its brokers cannot join while one of them denies.
+        older: The same.
+        downgrade: Replace ACLs for groups with ACLs for users.
+      - names: [moldau.fast.failover 1]
+        since: 0.5.0
+        purpose: The broker takes part in fast failover without pins. Only 0.5.0 lists it.
+        apache: It keeps Kafka's timeouts.
+        older: The same.
+      - names: [moldau.leader.pins 1]
+        code: [moldau.leader.pins, moldau.leader.pins 1]
+        since: 0.6.0
+        purpose: The broker takes part in fast failover with pins. It is not listed while fast failover is off.
+        apache: It keeps Kafka's timeouts.
+        older: They judge this broker by Kafka's timeouts.
+      - names: [moldau.log.comparison 1]
+        code: [moldau.log.comparison, moldau.log.comparison 1]
+        since: 0.6.0
+        purpose: >-
+          The broker reports its logs: their ends to the controller for an election, and their removed tombstones to
+          followers.
+        apache: Logs are not compared if it has a replica. Its followers take missing offsets for removed tombstones.
+        older: The same.
+      - names: [moldau.handover 1]
+        code: [moldau.handover, moldau.handover 1]
+        since: 0.7.0
+        purpose: The broker lets its followers catch up before a planned change of leader.
+        apache: Its leaders are replaced at once.
+        older: The same.
+
+  - title: Reserved broker ids
+    text: |
+      The metadata log holds this state as the settings of brokers that cannot exist. No request to Moldau can read or change them.
+    entries:
+      - names: ['-2']
+        since: 0.4.0
+        purpose: >-
+          Copies of the `moldau.*` settings of topics and groups, under `topic/<topic id>/<key>` and `group/<group
+          id>/<key>`.
+        apache: It keeps the copies, while it leaves the originals out of its snapshots.
+        older: They keep the copies, and do not update them.
+      - names: ['-5']
+        since: 0.4.0
+        purpose: Deleted topics that can be undeleted, under `topic/<id>`, `part/<id>/…` and `outcome/<id>/…`.
+        apache: It keeps the entries, but deletes the topics' files.
+        older: The same.
+        downgrade: Undelete the topics that you still need.
+      - names: ['-7']
+        since: 0.6.0
+        purpose: >-
+          [Pins](controllers.md#pinned-leaders), as `pins/<broker id>=<broker epoch> <version> <topic ids>`. Commas
+          separate the ids, and `*` means all. An unreadable value pins all topics until the broker's next heartbeat.
+        apache: It keeps and ignores them.
+        older: They keep and ignore them, so the fast failover of 0.5.0 can lose writes with `acks=1`.
+        downgrade: >-
+          If producers use `acks=0` or `acks=1`, put `moldau.fast.failover=false` into the configuration file of every
+          node. It takes effect only when the node restarts, so do this before you start 0.5.0. Otherwise, a leader's
+          short pause can lose records.
+      - names: ['-8']
+        since: 0.7.0
+        purpose: Marks of [essential state](#essential-state).
+        apache: It keeps and ignores them.
+        older: The same.
+
+  - title: Stored settings
+    text: |
+      These settings of [topics](settings/topic.md), [groups](settings/group.md) and [all brokers](settings/node.md) are in the metadata log.
+      Some of them hold state that Moldau writes by itself.
+    entries:
+      - names: [moldau.durability]
+        since: 0.1.0
+        purpose: Records are flushed before they are acknowledged.
+        apache: It acknowledges without a flush.
+        older: There are none.
+      - names: [moldau.schema.required]
+        since: 0.3.0
+        purpose: Records need a registered schema.
+        apache: It accepts any record.
+        older: The same.
+      - names: [moldau.remote.compact]
+        since: 0.3.0
+        purpose: A tiered topic may be compacted.
+        apache: It cannot read the remote records.
+        older: The same.
+        downgrade: Copy the records of tiered topics into topics without remote storage.
+      - names:
+          - moldau.share.not.before.header
+          - moldau.share.order.by.key
+          - moldau.share.retry.backoff.ms
+          - moldau.share.retry.backoff.max.ms
+          - moldau.share.ttl.ms
+        since: 0.3.0
+        purpose: A queue delays, orders and expires its jobs.
+        apache: It delivers at once, in any order and at any age.
+        older: They have no share groups.
+      - names:
+          - moldau.mirror.<name>.<field>
+          - moldau.mirror
+          - moldau.mirror.accepted
+          - moldau.mirror.closing
+          - moldau.mirror.promoted.at
+          - moldau.mirror.since.ms
+          - moldau.mirror.source.id
+          - moldau.mirror.starts
+          - moldau.leader.epoch.min
+        code: [moldau.mirror]
+        since: 0.4.0
+        purpose: The definition of a mirror, and the state of its topics.
+        apache: It would accept writes, so its brokers cannot join until the mirror is promoted or deleted.
+        older: The same.
+        downgrade: Promote or delete all mirrors.
+      - names: [moldau.restore.from]
+        since: 0.4.0
+        purpose: A restore is filling the topic.
+        apache: It accepts writes to the topic.
+        older: The same.
+        downgrade: Let running restores finish.
+      - names:
+          - moldau.balance.pinned
+          - moldau.balance.throttle
+          - moldau.balance.drained.brokers
+          - moldau.balance.removed.brokers
+        code: [moldau.balance.pinned]
+        since: 0.4.0
+        purpose: What the balancer must not move, which throttle is its own, and which brokers it empties.
+        apache: It ignores them.
+        older: The same.
+      - names: [moldau.mirror.moved.to]
+        since: 0.6.0
+        purpose: The topic has moved to another cluster, and refuses producers.
+        apache: It accepts writes, which never reach the other cluster.
+        older: The same.
+        downgrade: >-
+          Revoke the permission `Write` on the topics that `--fence-source` has closed, or delete them. Otherwise,
+          they accept writes again.
+      - names: [moldau.remove.disconnected.members]
+        since: 0.6.0
+        purpose: Which members of a group are removed when their connection closes.
+        apache: It waits for the session timeout.
+        older: They ignore it. 0.5.0 removes the members of any client.
+
+  - title: Files of a node
+    text: |
+      `<partition>` is a partition's directory, and the other files lie directly in a log directory. A file with an offset in its name is
+      empty, unless it holds removed bytes. Leave the files that end in `.deleted` in place. That suffix makes Apache Kafka and earlier
+      releases delete them, because they would not keep them up to date.
+    entries:
+      - names: [moldau.node]
+        since: 0.1.0
+        purpose: >-
+          The process id and listeners of the running node, for `moldau server status` and `moldau server stop`.
+        apache: It ignores it.
+        older: There are none.
+      - names: [<partition>/<offset>.log.cut]
+        since: 0.1.0
+        purpose: Bytes that recovery removed from the end of a log.
+        apache: It ignores it.
+        older: There are none.
+      - names: [moldau.history]
+        since: 0.3.0
+        purpose: The web console's [history](console.md#history).
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau.warnings]
+        since: 0.3.0
+        purpose: >-
+          The active [warnings](console.md#warnings). Releases add names, as 0.7.0 adds `records-lost` and
+          `segments-missing`. A node skips those that it does not know.
+        apache: It ignores it.
+        older: The same.
+      - names: [<partition>/moldau-tier-start, <partition>/moldau-tier-start-<offset>]
+        code: [moldau-tier-start]
+        since: 0.4.0
+        purpose: The start offset of a tiered or undeleted partition. The second form is for a full disk.
+        apache: It ignores them.
+        older: The same.
+      - names: [<partition>/moldau-ignored-start-<offset>]
+        since: 0.4.0
+        purpose: Apache Kafka took this offset for the start, although no records were deleted.
+        apache: It ignores it.
+        older: The same.
+      - names:
+          - <partition>/moldau-deleted
+          - <partition>/moldau-deleted-start-offset-<offset>
+          - <partition>/moldau-deleted-clean-end-<offset>
+        code: [moldau-deleted, '-start-offset-', '-clean-end-']
+        since: 0.4.0
+        purpose: >-
+          The replica is kept for an [undelete](backup.md#undelete), in a directory whose name ends in `-delete`. The
+          last two forms are for a full disk.
+        apache: It deletes the whole directory.
+        older: The same.
+      - names: [moldau-undelete]
+        since: 0.4.0
+        purpose: An empty file that keeps undelete on for a node without a configuration file.
+        apache: It ignores it.
+        older: The same.
+      - names: [<partition>/<offset>.rolled]
+        since: 0.4.0
+        purpose: >-
+          The segment before this offset is not flushed yet. Recovery then takes a gap before the offset for lost
+          records, not for compaction.
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau.reserve]
+        since: 0.5.0
+        purpose: The space of `moldau.metadata.reserve.bytes`.
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau-log-dirs]
+        since: 0.5.0
+        purpose: The node's other log directories. If one comes back empty, the node does not start.
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau.failovers]
+        since: 0.5.0
+        purpose: The latest 200 [failovers](controllers.md#failover).
+        apache: It ignores it.
+        older: The same.
+      - names: [<partition>/moldau-seal-<fields>.deleted]
+        since: 0.6.0
+        purpose: >-
+          A segment's offsets and size, the checksum of its transaction index, and its largest timestamp. They reveal
+          lost and changed files.
+        apache: It deletes the file at its start.
+        older: The same.
+      - names: [<partition>/moldau-purged-<offset>.deleted]
+        since: 0.6.0
+        purpose: Compaction has removed tombstones or transaction markers below this offset.
+        apache: It deletes the file at its start.
+        older: The same.
+      - names: [moldau-committed, moldau-committed-before-loss]
+        code: [moldau-committed, '-before-loss']
+        since: 0.6.0
+        purpose: >-
+          The end of the last change in the metadata log that is committed and flushed. The second file has that of a
+          lost log, until the node has fetched it again and restarted.
+        apache: It ignores them.
+        older: The same.
+      - names: [<partition>/moldau-compacting-<done>-<end>.deleted]
+        since: 0.7.0
+        purpose: How far an unfinished compaction has come.
+        apache: It deletes the file at its start.
+        older: The same.
+      - names: [<partition>/<offset>.log.corrupt]
+        since: 0.7.0
+        purpose: Corrupt bytes that recovery removed from the middle of a log without other replicas.
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau-essential]
+        since: 0.7.0
+        purpose: Marks of [essential state](#essential-state).
+        apache: It ignores it.
+        older: The same.
+
+  - title: Internal topics and record headers
+    text: |
+      These are ordinary topics and headers, which every broker stores and serves.
+    entries:
+      - names: [_schemas]
+        since: 0.3.0
+        purpose: The topic of the [schema registry](schema-registry.md), in the format of Confluent's.
+        apache: It has no registry, and keeps the topic.
+        older: The same.
+      - names: [_replays]
+        since: 0.6.0
+        purpose: The topic in which [`moldau replay`](../develop/replay.md) notes what it has replayed.
+        apache: It keeps the topic.
+        older: The same.
+      - names: [__replay.source]
+        since: 0.6.0
+        purpose: The header that names the origin of a replayed record, as `<topic>/<partition>/<offset>`.
+        apache: It keeps the header.
+        older: The same.
+
+  - title: Tagged fields in stored records
+    text: |
+      Each name ends with its tag. A reader skips the tags that it does not know, and leaves them out when it writes the state anew.
+    entries:
+      - names: [SegmentNotes 100, SegmentNotes 101, SegmentNotes 102]
+        since: 0.3.0
+        purpose: >-
+          In a remote segment's custom metadata: the segment is compacted, it was restored from another topic, or its
+          upload was given up.
+        apache: Aiven's plug-in ignores them.
+        older: They have no tiered storage.
+      - names: [ShareSnapshot value finishedBitmap 10000]
+        since: 0.4.0
+        purpose: The finished records of a queue beyond 20,000 separate ranges.
+        apache: It delivers those records again.
+        older: The same.
+        downgrade: >-
+          Let queues with more than 20,000 separate ranges of finished records drain, or those records are delivered
+          again.
+      - names:
+          - ShareSnapshot value stateBatches.releasedAtMs 10000
+          - ShareUpdate value stateBatches.releasedAtMs 10000
+        since: 0.6.0
+        purpose: When a job's backoff began.
+        apache: It has no backoff.
+        older: They do not know that time after a restart.
+      - names: [OffsetCommit value isMirrored 10000]
+        since: 0.6.0
+        purpose: A mirror has committed this offset.
+        apache: It takes the offset for an ordinary one.
+        older: The same.
+
+  - title: Tagged fields in requests and responses
+    text: |
+      Each name ends with its tag. Moldau's tags begin at 10000, far from Kafka's, and a receiver skips those that it does not know. The files in
+      `core/wire/src/main/schema` give their types. Some fields borrow a request for another purpose, and the sender sees from a missing
+      field in the response that it was not understood.
+    entries:
+      - names: [ApiVersions header 0x4d4f]
+        code: [NodePassTag 0x4d4f]
+        since: 0.4.0
+        purpose: The pass by which a node's own services act for their callers.
+        apache: It ignores it.
+        older: The same.
+      - names: [ApiVersions header 0x4d50]
+        code: [NodePassTag 0x4d50]
+        since: 0.6.0
+        purpose: The second line of that pass.
+        apache: It ignores it.
+        older: The same.
+      - names: [ApiVersions request reconnectsAtOnce 10000]
+        since: 0.6.0
+        purpose: The client reconnects even while it is busy, so a closed connection means that it is gone.
+        apache: It ignores it.
+        older: The same.
+      - names: [AddPartitionsToTxn Topic.topicId 10000, AddPartitionsToTxn Topic.leaderEpoch 10001]
+        since: 0.5.0
+        purpose: A leader tells the transaction coordinator which topic and epoch it means.
+        apache: It goes by the topic's name.
+        older: The same.
+      - names:
+          - AlterShareGroupOffsets request partitions.state 10000
+          - AlterShareGroupOffsets request partitions.stateEnd 10001
+          - InitializeShareGroupState request partitions.state 10000
+        since: 0.6.0
+        purpose: A restore or a mirror sets the state of single jobs.
+        apache: It sets only the start offset.
+        older: The same.
+      - names:
+          - AlterUserScramCredentials request upsertions.storedKey 10000
+          - AlterUserScramCredentials request upsertions.serverKey 10001
+        since: 0.4.0
+        purpose: A restore sets a user's keys, in place of a salted password.
+        apache: It does not store these keys.
+        older: The same.
+      - names: [AssignReplicasToDirs request keptReports 10000, AssignReplicasToDirs response knowsKeptTopics 10000]
+        since: 0.4.0
+        purpose: A broker borrows the request to report the replicas of deleted topics.
+        apache: It changes nothing.
+        older: The same.
+      - names: [AssignReplicasToDirs request logReports 10001, AssignReplicasToDirs response comparesLogs 10001]
+        since: 0.6.0
+        purpose: A broker borrows the request to report its logs for an election.
+        apache: It elects without comparing logs.
+        older: The same.
+      - names:
+          - BrokerHeartbeat request nextWithinMs 10000
+          - BrokerHeartbeat request observations 10001
+          - BrokerHeartbeat request newestFailoverMs 10002
+          - BrokerHeartbeat response wantsConfirmation 10000
+          - BrokerHeartbeat response failovers 10001
+        since: 0.5.0
+        purpose: Brokers report failed peers, and learn of failovers.
+        apache: It waits for the session timeout.
+        older: The same.
+      - names:
+          - BrokerHeartbeat request pinsVersion 10003
+          - BrokerHeartbeat request pinnedTopics 10004
+          - BrokerHeartbeat request released 10005
+          - BrokerHeartbeat response leaseMs 10002
+          - BrokerHeartbeat response leaseMetadataEnd 10003
+          - BrokerHeartbeat response handOver 10004
+        since: 0.6.0
+        purpose: Leaders pin topics, get leases, and release pinned partitions.
+        apache: It waits for the session timeout.
+        older: The same.
+      - names: [BrokerHeartbeat request drained 10006, BrokerHeartbeat response planned 10005]
+        since: 0.7.0
+        purpose: The controller announces a change of leader, and the leader says when it is ready.
+        apache: It changes the leader at once.
+        older: The same.
+      - names: [CreatePartitions request isMirror 10000]
+        since: 0.5.0
+        purpose: A mirror adds the partitions that its source has got.
+        apache: It adds them as for anybody.
+        older: The same.
+      - names: [CreateTopics request topics.undeleteId 10000]
+        since: 0.4.0
+        purpose: The request undeletes this topic.
+        apache: It refuses the request, which asks for no partitions.
+        older: The same.
+      - names: [DeleteTopics request purge 10000]
+        since: 0.4.0
+        purpose: The topic is deleted for good.
+        apache: It always deletes for good.
+        older: The same.
+      - names: [DescribeCluster request includeDeletedTopics 10000, DescribeCluster response deletedTopics 10000]
+        since: 0.4.0
+        purpose: The topics that can be undeleted.
+        apache: It reports none.
+        older: The same.
+      - names:
+          - DescribeCluster request clientQuery 10001
+          - DescribeCluster request activityOfGroup 10002
+          - DescribeCluster request lagsAfterGroup 10003
+          - DescribeCluster response clientPage 10001
+          - DescribeCluster response groupActivity 10002
+          - DescribeCluster response lagPage 10003
+        since: 0.7.0
+        purpose: A broker's clients, the events of a group, and the lag of groups.
+        apache: It reports none.
+        older: The same.
+      - names: [DescribeCluster request includeOwnAccess 10004, DescribeCluster response ownAccess 10004]
+        since: 0.7.0
+        purpose: How a broker logs in to other nodes, and its super users, so that `moldau apply` notices a lockout.
+        apache: It reports none.
+        older: The same.
+      - names:
+          - DescribeLogDirs response partitions.remoteBytes 10000
+          - DescribeLogDirs response results.keptBytes 10000
+        since: 0.4.0
+        purpose: The sizes of remote segments and of deleted topics.
+        apache: It reports none.
+        older: The same.
+      - names: [DescribeLogDirs response results.strayLogs 10001, DescribeLogDirs response results.strayBytes 10002]
+        since: 0.5.0
+        purpose: The number and size of stray logs.
+        apache: It reports none.
+        older: The same.
+      - names: [DescribeLogDirs request includeFileSystems 10000, DescribeLogDirs response results.fileSystem 10003]
+        since: 0.6.0
+        purpose: Which log directories share a file system.
+        apache: It reports none.
+        older: The same.
+      - names: [DescribeLogDirs request includeDamage 10001, DescribeLogDirs response damagedLogs 10000]
+        since: 0.7.0
+        purpose: The damaged logs of a broker.
+        apache: It reports none.
+        older: The same.
+      - names:
+          - DescribeShareGroupOffsets response partitions.redeliveries 10000
+          - ReadShareGroupStateSummary response partitions.redeliveries 10000
+        since: 0.4.0
+        purpose: The number of jobs that were delivered and not finished.
+        apache: It reports none.
+        older: The same.
+      - names:
+          - DescribeShareGroupOffsets request groups.includeState 10000
+          - DescribeShareGroupOffsets response partitions.state 10001
+          - ReadShareGroupStateSummary request includeState 10000
+          - ReadShareGroupStateSummary response partitions.state 10001
+        since: 0.6.0
+        purpose: A backup or a mirror reads the state of single jobs.
+        apache: It reports only the start offset, so the copy delivers finished jobs again.
+        older: The same.
+      - names:
+          - DescribeShareGroupOffsets request groups.countDue 10001
+          - DescribeShareGroupOffsets response partitions.dueJobs 10002
+          - DescribeShareGroupOffsets response partitions.waitingJobs 10003
+          - DescribeShareGroupOffsets response partitions.oldestDueMs 10004
+        since: 0.6.0
+        purpose: A partition's leader counts the due and the delayed jobs.
+        apache: It reports none.
+        older: The same.
+      - names:
+          - DescribeUserScramCredentials request includeKeys 10000
+          - DescribeUserScramCredentials response credentialInfos.salt 10000
+          - DescribeUserScramCredentials response credentialInfos.storedKey 10001
+          - DescribeUserScramCredentials response credentialInfos.serverKey 10002
+        since: 0.4.0
+        purpose: A backup reads users' keys.
+        apache: It reveals no keys.
+        older: The same.
+      - names: [DescribeUserScramCredentials request backup 10001]
+        since: 0.5.0
+        purpose: A backup borrows the request to tell the audit log that it has ended.
+        apache: It has no such log.
+        older: The same.
+      - names: [Envelope request groups 10000, Envelope request groupsUnknown 10001]
+        since: 0.5.0
+        purpose: A broker forwards the groups in a client's token.
+        apache: It authorizes the user alone.
+        older: The same.
+      - names: [Fetch request wantsLogState 10000, Fetch response partitions.logState 10000]
+        code: [FetchAnswers 10000, Fetch request wantsLogState 10000, Fetch response partitions.logState 10000]
+        since: 0.6.0
+        purpose: A leader reports removed tombstones and lost segments to those who copy its log.
+        apache: It reports none.
+        older: The same.
+      - names: [Heartbeat request keepsSession 10000]
+        since: 0.5.0
+        purpose: The member stays in its group even if its connection closes.
+        apache: It always waits for the session timeout.
+        older: The same.
+      - names:
+          - OffsetCommit request isMirrored 10000
+          - OffsetFetch request marksMirrored 10000
+          - OffsetFetch response partitions.isMirrored 10000
+        since: 0.6.0
+        purpose: A mirror tells its own commits from those of consumers.
+        apache: It does not tell them apart.
+        older: The same.
+      - names:
+          - ReadShareGroupState response partitions.roomBytes 10000
+          - ReadShareGroupState response partitions.finishedBitmap 10001
+          - WriteShareGroupState response partitions.roomBytes 10000
+        since: 0.4.0
+        purpose: A queue's bitmap of finished records, and the room for it.
+        apache: A queue is limited to 20,000 separate ranges.
+        older: The same.
+      - names:
+          - ReadShareGroupState response stateBatches.releasedAtMs 10000
+          - WriteShareGroupState request stateBatches.releasedAtMs 10000
+        since: 0.6.0
+        purpose: When a job's backoff began.
+        apache: It does not store that time.
+        older: The same.
+      - names: [WriteTxnMarkers request topics.topicId 10000]
+        since: 0.4.0
+        purpose: A new topic of the same name refuses the marker.
+        apache: It goes by the topic's name.
+        older: The same.
+      - names: [WriteTxnMarkers request restores 10000, WriteTxnMarkers response restored 10000]
+        since: 0.4.0
+        purpose: A restore borrows the request to append batches at their offsets.
+        apache: It appends nothing, so a restore is refused.
+        older: The same.
+      - names: [WriteTxnMarkers request pause 10001, WriteTxnMarkers response paused 10001]
+        since: 0.6.0
+        purpose: A backup borrows the request to pause commits for a moment.
+        apache: It does not pause, so a backup can have a part of a transaction.
+        older: The same.
+
+  - title: Values with a special meaning
+    scanned: false
+    text: |
+      Moldau gives these values of Kafka's own fields a further meaning.
+    entries:
+      - names: [A base offset above 0 in a batch for `_schemas`]
+        since: 0.3.0
+        purpose: The batch is appended only if the log ends at that offset minus one.
+        apache: It rejects the batch.
+        older: The same.
+      - names: ['Commit metadata that begins with `parallel1:`']
+        since: 0.3.0
+        purpose: >-
+          The records that a [parallel consumer](parallel-consumer.md) has finished beyond the committed offset.
+        apache: Its consumer reads them again.
+        older: The same.
+      - names: [A control batch without a producer and with the sequence `0x4d505253`]
+        since: 0.4.0
+        purpose: Replicas forget the earlier producers, which came from another cluster.
+        apache: It keeps the batch and the producers.
+        older: The same.
+      - names: [Producer ids raised by 2^48]
+        since: 0.4.0
+        purpose: Restored batches stay apart from those of local producers.
+        apache: It takes them for ordinary ids.
+        older: The same.
+      - names: [Broker ids above two billion among throttled replicas]
+        since: 0.4.0
+        purpose: The balancer recognizes its own throttles.
+        apache: It keeps and ignores them.
+        older: The same.
+      - names: [DescribeConfigs for `moldau.mirrors`]
+        code: [moldau.mirrors]
+        since: 0.4.0
+        purpose: The response has a broker's report on its mirrors.
+        apache: It reports no such setting.
+        older: The same.
+      - names: [Producer ids from 2^40 on]
+        since: 0.5.0
+        purpose: A cluster with mirrors gives out other ids than its sources.
+        apache: It continues from there.
+        older: The same.
+      - names: [The setting `moldau.balance.history` of all brokers]
+        since: 0.5.0
+        purpose: The balancer's latest moves, so that it does not undo them.
+        apache: It ignores it.
+        older: The same.
+      - names: [The coordinator epoch -2 in a producer snapshot]
+        since: 0.6.0
+        purpose: The open transaction came from a cluster that is gone, and is to be aborted.
+        apache: It leaves the transaction open.
+        older: The same.
+      - names: [A follower's fetch at offset 2^63 - 1]
+        since: 0.6.0
+        purpose: The follower makes sure that its leader runs, before it discards its own log.
+        apache: It refuses the offset, as Moldau does.
+        older: The same.
+      - names: [A fetch with the replica id -2]
+        since: 0.6.0
+        purpose: The reader also gets the leader's `logState`.
+        apache: It sends only records.
+        older: The same.
+      - names: [A future time in the header of a delayed job]
+        since: 0.6.0
+        purpose: Retention waits for the job.
+        apache: Its retention can delete the job.
+        older: The same.
+        downgrade: >-
+          Raise `retention.ms` and `retention.bytes` of topics with delayed jobs. Otherwise, retention can delete jobs
+          that are still waiting.
+      - names: [Such a time before a queue has had a worker]
+        since: 0.7.0
+        purpose: Retention [waits a week for the first worker](share-groups.md#retention).
+        apache: Its retention can delete the job.
+        older: The same.
+        downgrade: >-
+          If a topic has delayed jobs and its queue has never had a worker, start one. Otherwise, retention can delete
+          those jobs.
+
+  - title: Streams
+    text: |
+      The files lie in an application's state directory, and the rest is stored in groups. Here, Apache Kafka means Kafka Streams. Before an
+      instance changes to another release or library, close it cleanly.
+    entries:
+      - names: [moldau-group-members]
+        since: 0.2.0
+        purpose: The group members of the previous process, for which the next one need not wait.
+        apache: It ignores it.
+        older: They have no Streams.
+      - names: [<store>/filling.sst]
+        since: 0.2.0
+        purpose: A temporary file of restoration.
+        apache: It ignores it.
+        older: They have no Streams.
+      - names: [moldau.filling.left, moldau.filling.all, moldau.filling.at]
+        since: 0.2.0
+        purpose: The progress of restoration, in the metadata of committed offsets.
+        apache: It ignores them.
+        older: They have no Streams.
+      - names: [<application.id>-moldau-moves, moldau.task, moldau.filling.bytes, moldau.filling.ms]
+        since: 0.3.0
+        purpose: A group whose commit metadata shows the progress of moving tasks.
+        apache: It ignores them.
+        older: The same.
+      - names: [moldau-active-tasks]
+        since: 0.3.0
+        purpose: >-
+          The tasks that the previous process ran. It announces them in client tags that begin with `moldau.`, and a
+          leader answers after the number `0x4D4F4C31` at the end of the assignment.
+        apache: It ignores them.
+        older: The same.
+      - names: [<task>/moldau-changelogs]
+        since: 0.3.0
+        purpose: The topic ids of the changelogs, which reveal a recreated one.
+        apache: It ignores it.
+        older: The same.
+      - names: [moldau-snapshots/<task>, moldau-snapshots/out-<number>]
+        since: 0.3.0
+        purpose: Incoming and outgoing snapshots.
+        apache: It ignores them.
+        older: The same.
+      - names: [<task>/moldau-unsynced]
+        since: 0.3.0
+        purpose: The stores whose snapshot may not be on disk yet. The next start deletes them.
+        apache: It uses the stores as they are.
+        older: The same.
+      - names: [<task>/moldau-unclean]
+        since: 0.4.0
+        purpose: The state may have changes of an aborted transaction. The next start deletes it.
+        apache: It ignores it.
+        older: The same.
+      - names: [<task>/moldau-behind-since-<ms>]
+        since: 0.4.0
+        purpose: Since when the stores have not followed their changelogs, so that missed tombstones are noticed.
+        apache: It ignores it.
+        older: The same.
+      - names: [<application.id>-moldau-snapshot-<task>]
+        since: 0.4.0
+        purpose: A short-lived group by which an instance proves that it may read a changelog.
+        apache: It neither sends nor receives snapshots.
+        older: They replay the changelog instead.
+      - names: [<task>/moldau-stores]
+        since: 0.5.0
+        purpose: The stores and changelogs that the task last had.
+        apache: It ignores it.
+        older: The same.
+      - names: [<task>/moldau-epochs]
+        since: 0.6.0
+        purpose: The leader epochs of the changelogs, which reveal a truncation.
+        apache: It ignores it.
+        older: The same.
+      - names: [global/moldau-outdated]
+        since: 0.7.0
+        purpose: Global stores may have missed tombstones. The next start rebuilds them.
+        apache: It keeps the deleted keys.
+        older: The same.
+        downgrade: >-
+          If the state directory of a stopped Streams instance has the file `global/moldau-outdated`, delete the
+          directory `global`.
+
+# These names in the code only look like extensions.
+others: [
+  # Files of Apache Kafka, Kafka Streams, RocksDB and Aiven's plug-in.
+  .checkpoint, .cleaned, .deleted, .index, .indexes, .kafka_cleanshutdown, .lock, .log, .part, .rsm-manifest,
+  .snapshot, .sst, .swap, .timeindex, .tmp, .txnindex, CURRENT, bootstrap.checkpoint, global,
+  kafka-streams-process-metadata, meta.properties, partition.metadata, quorum-state, rocksdb,
+  # Topics, headers and settings of Apache Kafka and of other products.
+  __admin_client, __amazon_msk_connect_, __cluster_metadata, __connect.errors., __consumer_offsets,
+  __debezium-heartbeat, __dlq.errors., __emit.interval.ms.kstreams.outer.join.spurious.results.fix__,
+  __emit.interval.ms.kstreams.windowed.aggregation__, __enable.process.processValue.fix__,
+  __iq.consistency.offset.vector.enabled__, __remote_log_metadata, __share_group_state, __streams.errors.,
+  __transaction_state, _confluent, _confluent-ksql-, _redpanda, errors.deadletterqueue.topic.name, original-topic,
+  # Temporary files, and files outside log directories.
+  .class, .jar, .jsonl, .new, adapter, audit-, moldau-analytics, moldau-cli.jar, moldau-cluster, moldau-connect,
+  moldau-data, moldau-demo, moldau-node, moldau-secure,
+  # Names of clients and cookies.
+  moldau-backup, moldau-cli, moldau-console-, moldau-doctor, moldau-java, moldau-mirror, moldau-mirror-,
+  # Columns and fields.
+  _claim_names, _format, _headers, _key, _namespace, _nulls, _offset, _partition, _schema, _schema_id, _timestamp,
+  _type, _value,
+  # Packages, properties, and parts of the names of metrics and settings.
+  .entity., .heartbeat.interval.ms, .key.file, .s., .serde., moldau.broker., moldau.client., moldau.client.events,
+  moldau.client.events., moldau.connect.jars, moldau.connect.worker.file, moldau.given.objects, moldau.log,
+  moldau.server, moldau.streams., moldau.streams.assignor, moldau.swap.,
+  ]
