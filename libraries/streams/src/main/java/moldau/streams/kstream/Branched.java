@@ -6,6 +6,8 @@ import java.util.function.Function;
 
 /// Says what to do with one branch of a split stream.
 ///
+/// @param <K> the type of the keys
+/// @param <V> the type of the values
 /// @param name is appended to the split's name to form the branch's key in the resulting map
 /// @param function transforms the branch before it goes into the map; may be null
 /// @param consumer receives the branch, which is then left out of the map

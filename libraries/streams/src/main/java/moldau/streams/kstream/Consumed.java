@@ -7,6 +7,8 @@ import moldau.streams.processor.TimestampExtractor;
 
 /// Options for reading a topic. An option that is null is taken from the application's settings.
 ///
+/// @param <K> the type of the keys
+/// @param <V> the type of the values
 /// @param resetPolicy where to start if the group has no committed offset
 public record Consumed<K, V>(
         Serde<K> keySerde, Serde<V> valueSerde, TimestampExtractor timestampExtractor,

@@ -5,6 +5,9 @@ import moldau.client.common.serialization.Serde;
 
 /// Options for joining a stream with a table.
 ///
+/// @param <K> the type of the keys
+/// @param <VLeft> the type of the left values
+/// @param <VRight> the type of the right values
 /// @param name the name of the processor, and of the repartition topic if there is one
 /// @param gracePeriod how long records wait for the table to reach their timestamp, or null to join them at once
 public record Joined<K, VLeft, VRight>(

@@ -5,6 +5,8 @@ import moldau.streams.processor.StreamPartitioner;
 
 /// Options for repartitioning a stream.
 ///
+/// @param <K> the type of the keys
+/// @param <V> the type of the values
 /// @param name becomes part of the repartition topic's name
 /// @param numberOfPartitions null for as many partitions as the upstream topics have
 public record Repartitioned<K, V>(

@@ -7,6 +7,9 @@ import moldau.streams.state.WindowBytesStoreSupplier;
 
 /// Options for joining two streams.
 ///
+/// @param <K> the type of the keys
+/// @param <V1> the type of the left values
+/// @param <V2> the type of the right values
 /// @param name the name of the processors and the repartition topics
 /// @param storeName the name of the stores and their changelogs
 /// @param topicConfig the settings of the changelog topics

@@ -4,6 +4,8 @@ import moldau.streams.processor.StreamPartitioner;
 
 /// Options for a foreign-key join.
 ///
+/// @param <K> the type of the keys
+/// @param <KO> the type of the other table's keys
 /// @param partitioner the partitioner of this table's topic, or null for the default
 /// @param otherPartitioner the partitioner of the other table's topic, or null for the default
 /// @param name the name of the processors, the internal topics and the subscription store

@@ -36,6 +36,8 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
 
     /// A record that the processor has forwarded.
     ///
+    /// @param <K> the type of the keys
+    /// @param <V> the type of the values
     /// @param childName empty if it was forwarded to all children
     public record CapturedForward<K, V>(Record<K, V> record, Optional<String> childName) {
         public CapturedForward {
