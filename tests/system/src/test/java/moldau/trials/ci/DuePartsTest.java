@@ -53,13 +53,20 @@ class DuePartsTest {
     }
 
     @Test
+    void aChangeOfTheManualAddsTheSite() throws Exception {
+        clone.write("docs/get-started/concepts.md", "changed");
+
+        assertEquals(List.of("site"), due(""));
+    }
+
+    @Test
     void everyPartIsDueAfterAChangeOfTheBuildAndWithoutABase() throws Exception {
-        assertEquals(8, due("").size());
+        assertEquals(9, due("").size());
         clone.commit();
         clone.write("pom.xml", "changed");
-        assertEquals(8, due("").size());
+        assertEquals(9, due("").size());
         clone.run(0, "rm -rf .git");
-        assertEquals(8, due("").size());
+        assertEquals(9, due("").size());
     }
 
     private List<String> due(String base) throws Exception {
