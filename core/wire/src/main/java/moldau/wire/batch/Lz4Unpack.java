@@ -26,7 +26,10 @@ final class Lz4Unpack implements Unpack {
     private final LZ4SafeDecompressor decompressor =
         LZ4Factory.fastestInstance().safeDecompressor();
     private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
+    /// For the few bytes of a header, a native call costs more than the hash.
+    private final XXHash32 headerHash = XXHashFactory.safeInstance().hash32();
     private ByteBuffer block;
+    /// What is left of a block that the reader's buffer had no room for.
     private ByteBuffer unpacked = ByteBuffer.allocate(0);
     private int blockSizeMax;
     private boolean blockChecksums;
@@ -72,7 +75,7 @@ final class Lz4Unpack implements Unpack {
         }
         int end = block.position();
         byte stored = block.get();
-        byte computed = (byte) (hash.hash(block, start, end - start, 0) >> 8);
+        byte computed = (byte) (headerHash.hash(block, start, end - start, 0) >> 8);
         if (stored != computed && !brokenChecksum) {
             throw new Malformed("lz4 frame: header checksum does not match");
         }
@@ -80,11 +83,15 @@ final class Lz4Unpack implements Unpack {
 
     @Override
     public boolean read(ByteBuffer into) {
+        int before = into.position();
         while (!unpacked.hasRemaining()) {
             if (ended) {
                 return false;
             }
-            unpack();
+            unpack(into);
+            if (into.position() > before) {
+                return true;
+            }
         }
         int count = Math.min(into.remaining(), unpacked.remaining());
         into.put(into.position(), unpacked, unpacked.position(), count);
@@ -93,7 +100,8 @@ final class Lz4Unpack implements Unpack {
         return true;
     }
 
-    private void unpack() {
+    /// Decompresses the next block into `into` if it is sure to fit, and otherwise into [#unpacked].
+    private void unpack(ByteBuffer into) {
         need(4);
         int word = block.getInt();
         int size = word & ~Lz4Pack.STORED;
@@ -112,22 +120,29 @@ final class Lz4Unpack implements Unpack {
         }
         boolean stored = (word & Lz4Pack.STORED) != 0;
         int roomNeeded = stored ? size : (int) Math.min(blockSizeMax, (long) size * RATIO_MAX);
+        ByteBuffer to = into.remaining() >= roomNeeded ? into : ownBuffer(roomNeeded);
+        to.position(to.position() + (stored ? copy(at, size, to) : decompress(at, size, to)));
+        if (to == unpacked) {
+            unpacked.flip();
+        }
+    }
+
+    private ByteBuffer ownBuffer(int roomNeeded) {
         if (unpacked.capacity() < roomNeeded) {
             unpacked = ByteBuffer.allocate(roomNeeded);
         }
-        unpacked.position(0).limit(stored ? copy(at, size) : decompress(at, size));
+        return unpacked.clear();
     }
 
-    private int copy(int at, int size) {
-        block.get(at, unpacked.array(), 0, size);
+    private int copy(int at, int size, ByteBuffer to) {
+        to.put(to.position(), block, at, size);
         return size;
     }
 
-    private int decompress(int at, int size) {
-        unpacked.clear();
-        int room = Math.min(blockSizeMax, unpacked.capacity());
+    private int decompress(int at, int size, ByteBuffer to) {
+        int room = Math.min(blockSizeMax, to.remaining());
         try {
-            return decompressor.decompress(block, at, size, unpacked, 0, room);
+            return decompressor.decompress(block, at, size, to, to.position(), room);
         } catch (LZ4Exception e) {
             throw new Malformed("lz4 data: " + e.getMessage());
         }

@@ -30,11 +30,13 @@ final class ZstdUnpack implements Unpack {
             throw new Malformed("zstd block is empty");
         }
         this.block = block.slice(position, size);
-        context.reset();
+        // The end of a frame leaves the context ready for the next one.
+        if (inFrame) context.reset();
         inFrame = false;
     }
 
     private void beginFrame() {
+        inFrame = true;
         frameBytes = 0;
         windowBytes = Long.MAX_VALUE;
         if (block.remaining() <= AT_WINDOW || (block.get(block.position() + AT_FLAGS) & SINGLE_SEGMENT) != 0) return;
