@@ -2,6 +2,7 @@ package moldau.log;
 
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
+import moldau.wire.batch.Batch;
 import moldau.wire.batch.Bookkeeping;
 import moldau.wire.batch.ProducerReset;
 
@@ -15,15 +16,29 @@ public final class BookkeepingSearch {
     /// @param slice what [Log#read] has just returned for `offset`
     public static boolean isIn(Log log, long offset, Disk.Slice slice) {
         Segment segment = log.segments.get(log.segments.floor(offset));
-        // A gap may have led the read into a later segment.
-        boolean isInSegment = log.bench().reading(segment.log) == slice.file();
+        boolean isInSegment = isOf(log, segment, slice);
         if (isInSegment && slice.position() >= segment.ordinaryFrom) return false;
-        BatchScan scan = scan(log, slice);
+        BatchScan scan = scan(log, slice, BatchScan.LOOKUP_BYTES);
         while (scan.next()) if (Bookkeeping.is(scan.batch())) return true;
         if (isInSegment && scan.end() >= Math.min(segment.ordinaryFrom, segment.size(log.bench()))) {
             segment.ordinaryFrom = (int) slice.position();
         }
         return false;
+    }
+
+    /// Whether the first batch of `slice` is bookkeeping.
+    ///
+    /// @param slice what [Log#read] has just returned for `offset`
+    public static boolean isFirstIn(Log log, long offset, Disk.Slice slice) {
+        Segment segment = log.segments.get(log.segments.floor(offset));
+        if (isOf(log, segment, slice) && slice.position() >= segment.ordinaryFrom) return false;
+        BatchScan scan = scan(log, slice, Batch.HEADER_SIZE);
+        return scan.next() && Bookkeeping.is(scan.batch());
+    }
+
+    /// A gap may have led the read into a later segment than that of its offset.
+    private static boolean isOf(Log log, Segment segment, Disk.Slice slice) {
+        return log.bench().reading(segment.log) == slice.file();
     }
 
     /// Returns `end`, less the offsets of the [ProducerReset]s that stand directly before it on this disk.
@@ -47,15 +62,15 @@ public final class BookkeepingSearch {
         if (slice == null) return false;
         try {
             if (!isIn(log, offset, slice)) return false;
-            BatchScan scan = scan(log, slice);
+            BatchScan scan = scan(log, slice, BatchScan.LOOKUP_BYTES);
             return scan.next() && ProducerReset.is(scan.batch());
         } finally {
             slice.release();
         }
     }
 
-    private static BatchScan scan(Log log, Disk.Slice slice) {
+    private static BatchScan scan(Log log, Disk.Slice slice, int windowBytes) {
         int from = (int) slice.position();
-        return log.bench().scan.over(slice.file(), from, from + slice.bytes(), BatchScan.LOOKUP_BYTES);
+        return log.bench().scan.over(slice.file(), from, from + slice.bytes(), windowBytes);
     }
 }

@@ -13,9 +13,15 @@ import java.nio.ByteBuffer;
 /// needs more than an estimate goes through [SegmentSearch].
 final class OffsetIndex {
     static final int ENTRY_BYTES = 8;
+    private static final int PAGE_ENTRIES = Workbench.PAGE_BYTES / ENTRY_BYTES;
+    /// So many steps narrow a search down to one page in an index of the default maximum size.
+    private static final int CACHED_STEPS = 12;
 
     final Entries entries;
     private final long baseOffset;
+    /// For each of the first steps of the latest search, the entry's number and then its relative offset. It is null
+    /// until an index of several pages is searched.
+    private int[] cachedSteps;
 
     OffsetIndex(long baseOffset, Handle handle, boolean fresh) {
         this.baseOffset = baseOffset;
@@ -25,6 +31,8 @@ final class OffsetIndex {
     void append(Workbench bench, long lastOffset, int position) {
         assert lastOffset > baseOffset : lastOffset;
         assert position > 0 : position;
+        // After a truncation, the new entry takes the number of an old one.
+        cachedSteps = null;
         entries.append(bench).putInt((int) (lastOffset - baseOffset)).putInt(position);
     }
 
@@ -65,12 +73,25 @@ final class OffsetIndex {
     int lastAtOrBefore(Workbench bench, long offset) {
         int low = -1;
         int high = entries.count(bench) - 1;
-        while (low < high) {
+        for (int step = 0; low < high; step++) {
             int middle = (low + high + 1) >>> 1;
-            if (offset(bench, middle) <= offset) low = middle;
+            boolean isCached = step < CACHED_STEPS && high - low > PAGE_ENTRIES;
+            if ((isCached ? cachedOffset(bench, step, middle) : offset(bench, middle)) <= offset) low = middle;
             else high = middle - 1;
         }
         return low;
+    }
+
+    /// Each of the first steps of a search reads another page. A consumer of a backlog asks for one place several
+    /// times and then for one nearby, so its searches begin with the same steps.
+    private long cachedOffset(Workbench bench, int step, int i) {
+        assert i > 0 : "an unused step has the number 0";
+        if (cachedSteps == null) cachedSteps = new int[2 * CACHED_STEPS];
+        if (cachedSteps[2 * step] != i) {
+            cachedSteps[2 * step + 1] = (int) (offset(bench, i) - baseOffset);
+            cachedSteps[2 * step] = i;
+        }
+        return baseOffset + cachedSteps[2 * step + 1];
     }
 
     long offset(Workbench bench, int i) {

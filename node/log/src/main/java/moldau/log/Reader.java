@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
+import moldau.wire.batch.Batch;
 
 /// Finds bytes of a log by offset: the segment, the position through index and scan, the limits.
 final class Reader {
@@ -110,7 +111,8 @@ final class Reader {
     }
 
     private int batchBytes(int i, int position) {
-        BatchScan scan = segments.get(i).scan(log.bench(), position, bytes(i));
+        BatchScan scan = log.bench().scan.over(log.bench().reading(segments.get(i).log), position, bytes(i),
+            Batch.HEADER_SIZE);
         return scan.next() ? scan.batch().size() : 0;
     }
 

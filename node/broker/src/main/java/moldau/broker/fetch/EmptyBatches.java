@@ -8,6 +8,7 @@ import moldau.base.fault.Malformed;
 import moldau.broker.partition.LogPiece;
 import moldau.broker.partition.Partition;
 import moldau.log.AbortedTransaction;
+import moldau.log.BookkeepingSearch;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Bookkeeping;
@@ -43,7 +44,7 @@ final class EmptyBatches {
         if (hasAllThereIs) return;
         var search = new EmptyBatches(asked.fetchOffset);
         try {
-            if (!beginsEmpty(asked)) return;
+            if (!beginsEmpty(partition, asked)) return;
             search.gather(partition, asked, committedOnly);
         } catch (Malformed _) {
             // Corruption is reported to the fetch that asks for its offset.
@@ -59,14 +60,9 @@ final class EmptyBatches {
         if (committedOnly) asked.aborted = search.aborted;
     }
 
-    private static boolean beginsEmpty(Asked asked) {
-        ByteBuffer head = asked.heapRecords;
-        if (head == null) {
-            head = ByteBuffer.allocate(Batch.HEADER_SIZE);
-            asked.records.file().read(asked.records.position(), head);
-            head.flip();
-        }
-        return isEmpty(new Batch().wrap(head));
+    private static boolean beginsEmpty(Partition partition, Asked asked) {
+        if (asked.heapRecords != null) return isEmpty(new Batch().wrap(asked.heapRecords));
+        return BookkeepingSearch.isFirstIn(partition.log(), asked.fetchOffset, asked.records);
     }
 
     private static boolean isEmpty(Batch batch) {
