@@ -17,6 +17,9 @@ final class RecordBytes {
     private final PieceLimit limit;
     private ByteBuffer kept;
     private ByteBuffer window;
+    /// The window's bytes while it holds a compressed block, and otherwise null. A record's lengths are read byte by
+    /// byte, which costs far less from an array.
+    private byte[] array;
     private int position;
     private int end;
     /// Bytes that have left the window at its front, less the position the block began at.
@@ -37,6 +40,7 @@ final class RecordBytes {
     /// Reads `size` bytes at `at` as they are.
     void plain(ByteBuffer buffer, int at, int size) {
         window = buffer;
+        array = null;
         position = at;
         end = at + size;
         before = -at;
@@ -49,6 +53,7 @@ final class RecordBytes {
             kept = ByteBuffer.allocate(WINDOW_SIZE);
         }
         window = kept;
+        array = kept.array();
         position = 0;
         end = 0;
         before = 0;
@@ -81,7 +86,11 @@ final class RecordBytes {
         if (position == end) {
             refill();
         }
-        return window.get(position++);
+        return byteAt(position++);
+    }
+
+    private byte byteAt(int at) {
+        return array != null ? array[at] : window.get(at);
     }
 
     int int32() {
@@ -100,12 +109,12 @@ final class RecordBytes {
     int varint() {
         int at = position;
         if (end - at < 2) return longVarint();
-        byte first = window.get(at);
+        byte first = byteAt(at);
         if (first >= 0) {
             position = at + 1;
             return Varint.unzigzag(first);
         }
-        byte second = window.get(at + 1);
+        byte second = byteAt(at + 1);
         if (second < 0) return longVarint();
         position = at + 2;
         return Varint.unzigzag(first & 0x7f | second << 7);
@@ -136,6 +145,11 @@ final class RecordBytes {
     }
 
     void skip(int count) {
+        if (count <= end - position) position += count;
+        else skipBeyondWindow(count);
+    }
+
+    private void skipBeyondWindow(int count) {
         int left = count;
         while (left > end - position) {
             left -= end - position;
@@ -188,6 +202,7 @@ final class RecordBytes {
         ByteBuffer larger = ByteBuffer.allocate(size);
         larger.put(0, window, 0, end);
         window = larger;
+        array = larger.array();
         kept = larger;
     }
 
@@ -203,6 +218,7 @@ final class RecordBytes {
         unpack = null;
         if (kept != null && kept.capacity() > WINDOW_KEPT_MAX) {
             kept = null;
+            array = null;
             window = ByteBuffer.allocate(0);
         }
         return true;

@@ -62,6 +62,25 @@ class ValidationTest {
         assertEquals(4, accepted.maxTimestampDelta());
     }
 
+    /// All producers of an event loop share its codecs, so a bad batch must leave nothing behind in them.
+    @ParameterizedTest
+    @EnumSource(Codec.class)
+    void aBatchThatEndsEarlyDoesNotAffectTheNext(Codec codec) {
+        Head head = Head.DEFAULT.withCompression(Compression.of(codec));
+        for (int count : new int[] {3, 2000}) {
+            int recordsBytes = batch(head, count).remaining() - Batch.HEADER_SIZE;
+            for (int kept : new int[] {1, 8, recordsBytes / 2}) {
+                ByteBuffer cut = batch(head, count).slice(0, Batch.HEADER_SIZE + kept);
+                cut.putInt(Long.BYTES, cut.limit() - Long.BYTES - Integer.BYTES);
+                // This also renews the checksum.
+                new Batch().wrap(cut).patchMaxTimestamp(NOW_MS);
+
+                assertEquals(Errors.INVALID_RECORD, reject(cut, Rules.DEFAULT).error());
+                assertEquals(count - 1, accept(batch(head, count), Rules.DEFAULT).maxTimestampDelta());
+            }
+        }
+    }
+
     @Test
     void aCutOffSecondBatchIsLeftOut() {
         ByteBuffer one = batch(Head.DEFAULT, 1);
