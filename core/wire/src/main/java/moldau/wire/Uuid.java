@@ -15,6 +15,17 @@ public record Uuid(long high, long low) implements Comparable<Uuid> {
     /// As a directory id: the replica's directory is offline (`LOST`).
     public static final Uuid TWO = new Uuid(0, 2);
 
+    /// Each request looks topics up by id, and a record's generated methods are slow until they are fully compiled.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Uuid that && high == that.high && low == that.low;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(high) + Long.hashCode(low);
+    }
+
     public boolean isZero() {
         return high == 0 && low == 0;
     }

@@ -13,8 +13,8 @@ import moldau.client.consumer.KafkaConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 
-/// What clients do in a [TrainingCluster]: they write with and without transactions, read in a group, and commit
-/// offsets. The topic, the group and the transactional id have the application's name.
+/// What clients do in a [TrainingCluster]: they write with and without transactions and compression, read in a group,
+/// and commit offsets. The topic, the group and the transactional id have the application's name.
 final class TrainingApplication {
     /// Each node coordinates one application, because the hashes of these names are consecutive.
     static final List<String> NAMES = List.of("a", "b", "c");
@@ -32,10 +32,11 @@ final class TrainingApplication {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private int unread;
 
-    private TrainingApplication(Admin admin, String name, Map<String, String> client, String groupProtocol) {
+    private TrainingApplication(Admin admin, String name, Map<String, String> client, String groupProtocol,
+            String codec) {
         this.name = name;
         admin.createTopic(new Admin.NewTopic(name, PARTITIONS, (short) 3, Map.of()), false);
-        producer = producer(with(client, Map.of()));
+        producer = producer(with(client, Map.of("compression.type", codec)));
         transactional = producer(with(client, Map.of("transactional.id", name)));
         consumer = new KafkaConsumer<>(with(client, Map.of("group.id", name, "group.protocol", groupProtocol,
                 "auto.offset.reset", "earliest", "isolation.level", "read_committed")),
@@ -53,9 +54,9 @@ final class TrainingApplication {
                 "ssl.truststore.location", args[2]);
         int exit = Exit.FAILED;
         try (Admin admin = Admin.open(plain)) {
-            var all = List.of(new TrainingApplication(admin, NAMES.get(0), plain, "classic"),
-                    new TrainingApplication(admin, NAMES.get(1), tls, "classic"),
-                    new TrainingApplication(admin, NAMES.get(2), plain, "consumer"));
+            var all = List.of(new TrainingApplication(admin, NAMES.get(0), plain, "classic", "lz4"),
+                    new TrainingApplication(admin, NAMES.get(1), tls, "classic", "none"),
+                    new TrainingApplication(admin, NAMES.get(2), plain, "consumer", "zstd"));
             all.forEach(TrainingApplication::writeAndRead);
             all.forEach(TrainingApplication::write);
             System.out.println(READY);

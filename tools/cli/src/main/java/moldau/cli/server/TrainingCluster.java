@@ -54,6 +54,7 @@ final class TrainingCluster implements AutoCloseable {
     /// completely at startup.
     private void startApplications() throws IOException {
         applications = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
                 "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
                 TrainingApplication.class.getName(), addresses("PLAINTEXT"), addresses("SSL"),
                 files.truststore().toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
