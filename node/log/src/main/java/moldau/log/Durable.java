@@ -190,9 +190,9 @@ final class Durable {
     long flushed(Flush flush, long nowMs) {
         if (flush.tierStart != TierStartFile.NONE) log.tier().startFlushed(flush.tierStart, flush.isTierStartStored);
         if (flush.isOwedStored) log.snapshots.paid(flush.owed);
-        if (flush.deferred != null && !log.snapshots.flushed(disk, flush.deferred, flush.isDeferredStored)) {
-            directoryChanged();
-        }
+        // A flush writes nothing into a directory that was renamed meanwhile, so the next one has to.
+        boolean wasTried = flush.isDeferredStored || flush.deferred != null && flush.generation() == generation;
+        if (wasTried && !log.snapshots.flushed(disk, flush.deferred, flush.isDeferredStored)) directoryChanged();
         if (flush.generation() != generation) return recoveryPoint;
         isFlushOwed = !flush.isComplete();
         if (isFlushOwed) return flush.upTo();

@@ -15,13 +15,15 @@ public final class Retention {
     private final LongUnaryOperator deletable;
     private LogRead read;
     private int retired;
+    private boolean awaitsFlush;
 
     /// What one slice has done.
     ///
     /// @param removal files to be deleted later; null if no segment has left
     /// @param hasMore whether another slice may find more to do
     /// @param read what that slice needs first, or null
-    public record Slice(Removal removal, boolean hasMore, LogRead read) {}
+    /// @param awaitsFlush whether expired segments stay until the next flush has written a snapshot of their producers
+    public record Slice(Removal removal, boolean hasMore, LogRead read, boolean awaitsFlush) {}
 
     Retention(Log log, LongUnaryOperator deletable) {
         this.log = log;
@@ -46,10 +48,10 @@ public final class Retention {
     /// As [Log#removeSomeOld].
     Slice apply(long nowMs) {
         // A write failed, and the directory is about to be given up; or the log is being truncated.
-        if (!log.tip.isIdle() || !log.knowsProducers()) return new Slice(null, false, null);
+        if (!log.tip.isIdle() || !log.knowsProducers()) return new Slice(null, false, null, false);
         if (isActiveOverdue(nowMs)) log.roll(nowMs);
         Removal removal = settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
-        return new Slice(removal, read != null || retired == Segments.RETIRED_PER_TURN, read);
+        return new Slice(removal, read != null || retired == Segments.RETIRED_PER_TURN, read, awaitsFlush);
     }
 
     /// Whether the age of segment `i` is at hand. If not, this slice ends before it.
@@ -69,7 +71,8 @@ public final class Retention {
 
     private Removal removeExpired(long nowMs) {
         int count = permitted(removable(nowMs));
-        if (count == segments.count() && !log.roll(nowMs)) return null;
+        // If the disk is too full for the roll, the closed segments go all the same, and make room for it.
+        if (count == segments.count()) log.roll(nowMs);
         Removal removal = retireFirst(Math.min(count, segments.count() - 1));
         if (removal == null) return null;
         if (hasExpiredTierToo()) log.startAt(firstKept());
@@ -125,8 +128,9 @@ public final class Retention {
 
     /// @return null if none has left
     private Removal retireFirst(int due) {
-        int count = Math.min(due, segments.floor(log.snapshots.neededFrom()));
-        if (count <= 0) return null;
+        int count = Math.clamp(segments.floor(log.snapshots.neededFrom()), 0, due);
+        awaitsFlush = count < due;
+        if (count == 0) return null;
         List<Path> files = new ArrayList<>(4 * count);
         retireFirst(log, count, files);
         retired = count;

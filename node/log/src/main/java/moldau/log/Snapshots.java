@@ -65,10 +65,9 @@ final class Snapshots {
         else offsets.remove(offset);
     }
 
-    /// As [#write], on the event loop. Of several rolls between two flushes, only the last gets a large snapshot.
-    void writeOrDefer(Disk disk, long offset, Producers producers) {
-        if (producers.count() <= PRODUCERS_PER_TURN) write(disk, offset, producers);
-        else if (!has(offset)) deferred = new Owed(offset, producers.freeze());
+    /// Leaves a large snapshot to the next flush. Of several rolls between two flushes, only the last gets one.
+    void defer(long offset, Producers producers) {
+        if (!has(offset)) deferred = new Owed(offset, producers.freeze());
     }
 
     /// Whether a flush has one to write.

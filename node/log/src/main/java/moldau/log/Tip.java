@@ -326,7 +326,8 @@ final class Tip {
         Workbench bench = log.bench();
         try {
             active.close(bench);
-            log.snapshots.writeOrDefer(bench.disk, baseOffset, log.producers());
+            boolean areFew = log.producers().count() <= Snapshots.PRODUCERS_PER_TURN;
+            if (areFew) log.snapshots.write(bench.disk, baseOffset, log.producers());
             log.durable().rolling(baseOffset);
             Segment next = new Segment(log.directory(), baseOffset, true, nowMs);
             next.create(bench);
@@ -336,6 +337,8 @@ final class Tip {
             if (baseOffset < active.baseOffset) removeEmpty(active);
             else active.seal(bench, baseOffset);
             begin(next);
+            // A roll that keeps failing on a full disk must defer nothing, because retention would wait for it.
+            if (!areFew) log.snapshots.defer(baseOffset, log.producers());
             log.snapshots.prune(bench.disk, segments);
             return true;
         } catch (DiskFault fault) {

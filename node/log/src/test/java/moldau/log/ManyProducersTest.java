@@ -95,6 +95,48 @@ final class ManyProducersTest {
         assertEquals(5_000, producers.count());
     }
 
+    @Test
+    void rollsThatFailOnAFullDiskDoNotKeepRetentionFromMakingRoom() {
+        log.roll(NOW);
+        Written.append(log, "next");
+        log.highWatermark(COUNT + 1);
+        log.settings(SETTINGS.withPreallocation(true));
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes()).refusesReserving(true);
+        Written.flush(log);
+        assertFalse(disk.exists(log.snapshots.path(COUNT)));
+        assertFalse(log.roll(NOW));
+
+        assertNotNull(log.removeOld(LATER));
+
+        assertEquals(COUNT, log.startOffset());
+    }
+
+    @Test
+    void aSnapshotFollowsItsDirectoryToANewName() {
+        log.roll(NOW);
+        Flush flush = log.flush();
+        log.rename(LogName.unused(disk, Written.PARTITION, LogName.Kind.FUTURE, Written.TOPIC_ID));
+        flush.run();
+        log.flushed(flush, NOW);
+
+        Written.flush(log);
+
+        assertTrue(disk.exists(log.snapshots.path(COUNT)));
+    }
+
+    @Test
+    void frozenProducersDoNotChangeWhenAnAppendIsTakenBack() {
+        log.appendAsLeader(Written.from(1, 0, 1, "second"), 0, Origin.CLIENT, NOW);
+        FrozenProducers frozen = log.producers().freeze();
+        log.appendAsLeader(Written.from(1, 0, 2, "third"), 0, Origin.CLIENT, NOW);
+        disk.ills().sizeBytes(disk.totalBytes() - disk.usableBytes());
+
+        assertFalse(log.write());
+
+        assertEquals(1, frozen.find(1).lastSequence());
+        assertEquals(0, log.producers().find(1).lastSequence());
+    }
+
     private int producersAfterAKill() {
         var hints = new OpeningHints(false, log.recoveryPoint(), log.startOffset(), COUNT, NOW);
         return Written.reopened(disk.copy(), SETTINGS, hints).producerCount();

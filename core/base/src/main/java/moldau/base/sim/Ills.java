@@ -23,6 +23,7 @@ public final class Ills {
     private boolean failsWrites;
     private boolean gone;
     private boolean isUncached;
+    private boolean refusesReserving;
     private int onlookers;
 
     private record Range(Path path, long from, long to) {
@@ -56,6 +57,16 @@ public final class Ills {
     /// How many bytes are left in the last block of a file of this size.
     long slackBytes(long fileBytes) {
         return Math.floorMod(-fileBytes, blockBytes);
+    }
+
+    /// There is no room to preallocate a file (ENOSPC).
+    public Ills refusesReserving(boolean refuses) {
+        refusesReserving = refuses;
+        return this;
+    }
+
+    void checkReserve(Path path) {
+        if (refusesReserving) throw new DiskFault(DiskFault.Kind.FULL, "cannot reserve space for " + path, null);
     }
 
     /// Reads that touch `[from, to)` of `path` fail (EIO).
@@ -132,6 +143,7 @@ public final class Ills {
         sizeBytes = TEBIBYTE;
         gone = false;
         isUncached = false;
+        refusesReserving = false;
         return this;
     }
 

@@ -83,6 +83,11 @@ final class SimFile implements Disk.File {
         if (size > size()) resize(size);
     }
 
+    @Override
+    public void reserve(long size) {
+        disk.ills().checkReserve(path);
+    }
+
     private void resize(long size) {
         disk.charge(path, 0);
         disk.apply(new Step.Changed(node, new Inode.Change.Resize((int) size)));

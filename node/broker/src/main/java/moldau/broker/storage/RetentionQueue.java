@@ -15,11 +15,13 @@ import moldau.log.Retention;
 public final class RetentionQueue {
     /// Of those that have nothing to delete.
     private static final int PARTITIONS_PER_TURN = 100;
+    private static final long FLUSH_WAIT_NANOS = 1_000_000_000L;
 
     private final Shard shard;
     private final Consumer<Removal> deleteLater;
     private final LinkedHashSet<Partition> due = new LinkedHashSet<>();
     private final Set<Partition> reading = new HashSet<>();
+    private final Set<Partition> awaitingFlush = new HashSet<>();
     private boolean isScheduled;
     private boolean isStopped;
 
@@ -77,7 +79,17 @@ public final class RetentionQueue {
         boolean hasCopyShrunk = partition.move() != null && partition.move().removeSomeOld(shard.wallMs());
         if (slice.read() != null) read(partition, slice.read());
         else if (slice.hasMore() || hasCopyShrunk) due.add(partition);
+        else if (slice.awaitsFlush()) addAfterFlush(partition);
         return slice.removal() != null || hasCopyShrunk || partition.log().activeBaseOffset() != activeBefore;
+    }
+
+    /// The periodic flush comes within a second, whereas the next check of retention may be minutes away.
+    private void addAfterFlush(Partition partition) {
+        if (!awaitingFlush.add(partition)) return;
+        shard.loop().at(shard.clock().nowNanos() + FLUSH_WAIT_NANOS, () -> {
+            awaitingFlush.remove(partition);
+            add(partition);
+        });
     }
 
     private void read(Partition partition, LogRead read) {

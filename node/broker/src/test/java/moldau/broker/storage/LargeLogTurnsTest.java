@@ -65,7 +65,7 @@ final class LargeLogTurnsTest {
     }
 
     @Test
-    void aSegmentWithManyProducersIsClosed() {
+    void aSegmentWithManyProducersExpires() {
         fill(1, 1, false);
         inTurn(() -> broker.universe.turnBudget().exempt(() -> {
             var builder = new BatchBuilder();
@@ -76,11 +76,10 @@ final class LargeLogTurnsTest {
             }
         }));
 
-        inTurn(() -> {
-            log.roll(shard.wallMs());
-            partition.syncing().now();
-        });
+        inTurn(() -> assigned.retention().add(partition));
+        inTurn(partition.syncing()::now);
 
+        assertEquals(10_001, log.startOffset());
         assertTrue(broker.disk.exists(log.directory().child("00000000000000010001.snapshot")));
     }
 
