@@ -426,6 +426,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         isGone = true;
         driver.stop();
         mark.stop();
+        snapshots.stop();
         for (Telling telling : tellings) telling.stop();
         Flush flush = log.close();
         Runnable sync = flush == null ? () -> { } : flush::run;
@@ -453,6 +454,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         isBroken = true;
         driver.stop();
         mark.stop();
+        snapshots.stop();
         for (Telling telling : tellings) telling.stop();
         onBroken.accept(failure);
         if (closed != null) runClosed();

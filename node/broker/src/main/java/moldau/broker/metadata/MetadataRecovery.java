@@ -21,14 +21,15 @@ final class MetadataRecovery {
 
     private final Disk disk;
     private final MetadataLogSettings settings;
-    private final long snapshotEnd;
+    private final OffsetAndEpoch snapshot;
     private final long committedEnd;
 
     /// @param snapshot the newest; null if there is none
     MetadataRecovery(Disk disk, MetadataLogSettings settings, OffsetAndEpoch snapshot) {
         this.disk = disk;
         this.settings = settings;
-        this.snapshotEnd = snapshot == null ? 0 : snapshot.offset();
+        this.snapshot = snapshot;
+        long snapshotEnd = snapshot == null ? 0 : snapshot.offset();
         long mark = CommitMark.read(disk, CommitMark.FILE, settings.directoryId());
         this.committedEnd = mark > snapshotEnd ? mark : 0;
     }
@@ -38,11 +39,7 @@ final class MetadataRecovery {
     Log open(OpeningHints hints, Workbench bench) {
         Log log = recover(hints);
         log.use(bench);
-        // The snapshot makes up for missing segments at the beginning.
-        while (log.losses().firstGap() instanceof Gap gap && gap.offset() == log.startOffset()
-                && gap.endOffset() <= snapshotEnd) {
-            gap.close();
-        }
+        skipGapsBeforeSnapshot(log);
         if (log.losses().firstGap() instanceof Gap gap) {
             if (gap.offset() < requiredEnd()) throw refusal(gap + " are missing");
             if (log.truncateTo(gap.offset(), hints.nowMs()) instanceof Removal cut) cut.run();
@@ -53,6 +50,15 @@ final class MetadataRecovery {
                     + " controllers again", disk.dir(), log.endOffset());
         }
         return log;
+    }
+
+    /// The snapshot makes up for whatever is missing before its end, unless it is that of another log.
+    private void skipGapsBeforeSnapshot(Log log) {
+        Gap gap = log.losses().firstGap();
+        if (gap == null || snapshot == null || gap.endOffset() > snapshot.offset()) return;
+        if (snapshot.offset() > log.endOffset() || log.epochAt(snapshot.offset() - 1) != snapshot.epoch()) return;
+        log.highWatermark(snapshot.offset());
+        log.raiseStart(snapshot.offset());
     }
 
     private Log recover(OpeningHints hints) {

@@ -27,6 +27,7 @@ final class SnapshotWriting {
     private long bytesSince;
     private long lastMs;
     private boolean writing;
+    private boolean isStopped;
 
     SnapshotWriting(World world, Disk disk, Log log, SnapshotShelf shelf,
             MetadataLogSettings.Snapshots rules) {
@@ -46,6 +47,11 @@ final class SnapshotWriting {
 
     void appended(int bytes) {
         bytesSince += bytes;
+    }
+
+    /// The log is closed or broken, and must not be touched any more.
+    void stop() {
+        isStopped = true;
     }
 
     boolean isDue() {
@@ -75,6 +81,7 @@ final class SnapshotWriting {
         world.work().run(this, () -> write(path, id, state, control, wallMs),
                 world.loops().controller(), failure -> {
                     writing = false;
+                    if (isStopped) return;
                     if (failure != null) {
                         broken.accept(failure);
                         return;
@@ -113,6 +120,7 @@ final class SnapshotWriting {
 
     /// Takes the segments below the log's start away, a few in each turn.
     private void removeSegments(Consumer<RuntimeException> broken) {
+        if (isStopped) return;
         try {
             Removal segments = log.removeSomeOld(world.clock().wallMs(), end -> end).removal();
             if (segments == null) return;
