@@ -11,6 +11,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.LogDir;
 import moldau.base.Network.Connection;
@@ -33,11 +34,19 @@ import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.DeleteTopicsResponse;
+import moldau.wire.message.DescribeTopicPartitionsRequest;
+import moldau.wire.message.DescribeTopicPartitionsResponse;
+import moldau.wire.message.DescribeTransactionsRequest;
+import moldau.wire.message.DescribeTransactionsResponse;
+import moldau.wire.message.FindCoordinatorRequest;
+import moldau.wire.message.InitProducerIdRequest;
+import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.message.SaslAuthenticateRequest;
 import moldau.wire.message.SaslAuthenticateResponse;
 import moldau.wire.message.SaslHandshakeRequest;
+import moldau.wire.message.TxnOffsetCommitRequest;
 import moldau.wire.sasl.Bearer;
 import org.junit.jupiter.api.Test;
 
@@ -59,18 +68,67 @@ class SecureListenerTest {
     @Test
     void deleteOnTheClusterCoversEveryTopic() {
         start();
-        var admin = new Client();
-        var ann = new Client();
-        admin.logIn("admin");
-        ann.logIn("ann");
-        admin.ask(7, CreateTopicsRequest.DEFAULT.withTimeoutMs(1_000).withTopics(List.of(CreateTopicsRequest.Topic
-                .DEFAULT.withName("scans").withNumPartitions(1).withReplicationFactor((short) 1))));
+        Client admin = loggedIn("admin");
+        Client ann = loggedIn("ann");
+        admin.ask(7, creation("scans"));
 
         admin.grantAnn(AclOperation.ALTER);
         assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED, ann.delete("scans"));
         admin.grantAnn(AclOperation.DELETE);
         assertEquals(Errors.NONE, ann.delete("scans"));
         assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION, ann.delete("scans"));
+    }
+
+    @Test
+    void describeDoesNotSufficeToDeleteATopicThatIsBeingCreated() {
+        start();
+        Client admin = loggedIn("admin");
+        Client ann = loggedIn("ann");
+        admin.grantAnn(AclOperation.DESCRIBE, ResourceType.TOPIC, "scans");
+        Client atController = new Client(9093);
+        universe.host("n1").lagDisks(SECOND / 10);
+
+        atController.send(7, creation("scans"));
+        universe.run(SECOND / 50);
+
+        assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION, ann.delete("scans"));
+        assertEquals(List.of("scans NONE"), ann.describe("scans"));
+    }
+
+    @Test
+    void pagesOfTopicsGoOnIfTheNextTopicIsDeletedOrDenied() {
+        start();
+        Client admin = loggedIn("admin");
+        Client ann = loggedIn("ann");
+        for (String each : List.of("a", "denied", "z")) admin.ask(7, creation(each));
+        for (String each : List.of("a", "z")) admin.grantAnn(AclOperation.DESCRIBE, ResourceType.TOPIC, each);
+
+        assertEquals(List.of("z NONE"), ann.describe("deleted"));
+        assertEquals(List.of("z NONE", "denied TOPIC_AUTHORIZATION_FAILED"),
+                ann.describe("denied", "a", "denied", "z"));
+        assertEquals(List.of("z NONE"), ann.describe("z", "denied", "z"));
+        assertEquals(List.of("z INVALID_REQUEST"), ann.describe("a", "z"));
+    }
+
+    @Test
+    void aCommitWithoutOffsetsBeginsNoTransactionOfAnotherUser() {
+        settings.putAll(Map.of("offsets.topic.num.partitions", "1", "offsets.topic.replication.factor", "1",
+                "transaction.state.log.num.partitions", "1", "transaction.state.log.replication.factor", "1",
+                "transaction.state.log.min.isr", "1"));
+        start();
+        Client admin = loggedIn("admin");
+        for (byte type : new byte[] {0, 1}) {
+            admin.ask(3, FindCoordinatorRequest.DEFAULT.withKey("pay").withKeyType(type));
+        }
+        var producer = (InitProducerIdResponse) admin.ask(4,
+                InitProducerIdRequest.DEFAULT.withTransactionalId("pay").withTransactionTimeoutMs(60_000));
+        var commit = TxnOffsetCommitRequest.DEFAULT.withTransactionalId("pay").withGroupId("pay")
+                .withProducerId(producer.producerId()).withProducerEpoch(producer.producerEpoch());
+
+        loggedIn("ann").ask(5, commit);
+
+        var described = (DescribeTransactionsResponse) admin.ask(0, new DescribeTransactionsRequest(List.of("pay")));
+        assertEquals("Empty", described.transactionStates().getFirst().transactionState());
     }
 
     @Test
@@ -103,6 +161,17 @@ class SecureListenerTest {
         assertTrue(client.isClosed);
     }
 
+    private static CreateTopicsRequest creation(String topic) {
+        return CreateTopicsRequest.DEFAULT.withTimeoutMs(1_000).withTopics(List.of(CreateTopicsRequest.Topic.DEFAULT
+                .withName(topic).withNumPartitions(1).withReplicationFactor((short) 1)));
+    }
+
+    private Client loggedIn(String user) {
+        var client = new Client();
+        client.logIn(user);
+        return client;
+    }
+
     private void start() {
         settings.putAll(Map.of("node.id", "1", "process.roles", "broker,controller", "log.dirs", DIR.path(),
                 "listeners", "SASL_PLAINTEXT://n1:9092,CONTROLLER://n1:9093,PLAINTEXT://n1:9094",
@@ -126,7 +195,11 @@ class SecureListenerTest {
         private boolean isClosed;
 
         Client() {
-            clients.network().connect(new Endpoint("n1", 9092), clients.loops().data(0), this);
+            this(9092);
+        }
+
+        Client(int port) {
+            clients.network().connect(new Endpoint("n1", port), clients.loops().data(0), this);
             universe.run(SECOND);
         }
 
@@ -140,9 +213,21 @@ class SecureListenerTest {
         }
 
         void grantAnn(AclOperation operation) {
-            ask(3, new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(ResourceType.CLUSTER.code(),
-                    ResourceType.CLUSTER_NAME, PatternType.LITERAL.code(), "User:ann", "*", operation.code(),
-                    AclPermission.ALLOW.code()))));
+            grantAnn(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+        }
+
+        void grantAnn(AclOperation operation, ResourceType type, String name) {
+            ask(3, new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(type.code(), name,
+                    PatternType.LITERAL.code(), "User:ann", "*", operation.code(), AclPermission.ALLOW.code()))));
+        }
+
+        /// Returns the topics of the page that begins at `cursor`, each with its error.
+        List<String> describe(String cursor, String... topics) {
+            var request = new DescribeTopicPartitionsRequest(
+                    Stream.of(topics).map(DescribeTopicPartitionsRequest.Topic::new).toList(), 10,
+                    new DescribeTopicPartitionsRequest.Cursor(cursor, 0));
+            return ((DescribeTopicPartitionsResponse) ask(0, request)).topics().stream()
+                    .map(each -> each.name() + " " + Errors.name(each.errorCode())).toList();
         }
 
         short delete(String topic) {
@@ -150,12 +235,16 @@ class SecureListenerTest {
             return ((DeleteTopicsResponse) ask(5, request)).responses().getFirst().errorCode();
         }
 
-        /// Returns null if no response comes.
-        Response ask(int version, Request request) {
+        void send(int version, Request request) {
             var out = new WireWriter().begin();
             correspondence.ask(out, request.api(), version, request);
             heard.reset();
             clients.loops().data(0).post(() -> connection.send(ByteBuffer.wrap(out.toBytes())));
+        }
+
+        /// Returns null if no response comes.
+        Response ask(int version, Request request) {
+            send(version, request);
             universe.run(2 * SECOND);
             if (heard.size() == 0) return null;
             return correspondence.answer(ByteBuffer.wrap(heard.toByteArray()).position(Integer.BYTES).slice())

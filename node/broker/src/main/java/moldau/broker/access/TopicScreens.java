@@ -110,6 +110,12 @@ final class TopicScreens {
     /// A request for all topics is rewritten to list the authorized ones. Filtering the response would not do, because
     /// it is paginated and its cursor names a topic.
     static Screened describePartitions(Access access, DescribeTopicPartitionsRequest question) {
+        var cursor = question.cursor();
+        var first = new DescribeTopicPartitionsRequest.Topic(cursor == null ? "" : cursor.topicName());
+        boolean isInvalid = cursor != null
+                && (cursor.partitionIndex() < 0 || !question.topics().isEmpty() && !question.topics().contains(first));
+        // The handler only returns an error then.
+        if (isInvalid) return Screened.all(question);
         var refused = new ArrayList<DescribeTopicPartitionsResponse.Topic>(0);
         List<DescribeTopicPartitionsRequest.Topic> rest;
         if (question.topics().isEmpty()) {
@@ -124,8 +130,12 @@ final class TopicScreens {
                     topic -> DescribeTopicPartitionsResponse.Topic.DEFAULT
                             .withErrorCode(REFUSED).withName(topic.name()), refused);
         }
+        refused.removeIf(topic -> topic.name().compareTo(first.name()) < 0);
+        rest = rest.stream().filter(topic -> topic.name().compareTo(first.name()) >= 0).toList();
         if (rest.isEmpty()) return Screened.refused(DescribeTopicPartitionsResponse.DEFAULT.withTopics(refused));
-        return Screened.part(question.withTopics(rest), DescribeTopicPartitionsResponse.class,
+        // If the cursor's topic was deleted or denied since the last page, this one begins with the next topic.
+        var page = question.withTopics(rest).withCursor(rest.contains(first) ? cursor : null);
+        return Screened.part(page, DescribeTopicPartitionsResponse.class,
                 answer -> answer.withTopics(Access.both(answer.topics().stream()
                         .map(topic -> topic.withTopicAuthorizedOperations(access.operations(
                                 topic.topicAuthorizedOperations(), ResourceType.TOPIC, topic.name())))
@@ -169,12 +179,11 @@ final class TopicScreens {
         var refused = new ArrayList<DeleteTopicsResponse.Topic>(0);
         Predicate<String> isThere = KeptTopics.liveOrKeptNames(access.image());
         var names = Access.sift(question.topicNames(), name -> mayDelete(access, name, isThere),
-                name -> DeleteTopicsResponse.Topic.DEFAULT.withName(name).withErrorCode(REFUSED)
-                        .withErrorMessage(Errors.message(REFUSED)), refused);
+                name -> refusal(access, DeleteTopicsRequest.Topic.DEFAULT.withName(name), isThere), refused);
         var topics = Access.sift(question.topics(), topic -> {
             String name = name(access, topic);
             return name == null || mayDelete(access, name, isThere);
-        }, topic -> refusal(access, topic), refused);
+        }, topic -> refusal(access, topic, isThere), refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (names.isEmpty() && topics.isEmpty()) {
             return Screened.refused(DeleteTopicsResponse.DEFAULT.withResponses(refused));
@@ -183,11 +192,12 @@ final class TopicScreens {
                 answer -> answer.withResponses(Access.both(answer.responses(), refused)));
     }
 
-    /// `Describe` is enough to learn that a topic does not exist. A deleted topic that is still recoverable counts as
-    /// existing: it can be purged by its id, and the controller may have undeleted it since this image.
+    /// A missing topic needs `Delete` too, because the controller may have created it since this image. That denial is
+    /// not audited.
     private static boolean mayDelete(Access access, String name, Predicate<String> isThere) {
-        return access.mayTopic(AclOperation.DESCRIBE, name)
-                && (!isThere.test(name) || access.mayTopic(AclOperation.DELETE, name));
+        return access.mayTopic(AclOperation.DESCRIBE, name) && (isThere.test(name)
+                ? access.mayTopic(AclOperation.DELETE, name)
+                : access.sees(AclOperation.DELETE, ResourceType.TOPIC, name));
     }
 
     private static String name(Access access, DeleteTopicsRequest.Topic topic) {
@@ -197,11 +207,15 @@ final class TopicScreens {
         return image == null ? null : image.name();
     }
 
-    private static DeleteTopicsResponse.Topic refusal(Access access, DeleteTopicsRequest.Topic topic) {
+    /// `Describe` is enough to learn that a topic does not exist. A deleted topic that is still recoverable counts as
+    /// existing, because it can be purged by its id.
+    private static DeleteTopicsResponse.Topic refusal(
+            Access access, DeleteTopicsRequest.Topic topic, Predicate<String> isThere) {
         String name = name(access, topic);
-        boolean tells = topic.name() != null || access.sees(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
-        return DeleteTopicsResponse.Topic.DEFAULT.withName(tells ? name : null).withTopicId(topic.topicId())
-                .withErrorCode(REFUSED).withErrorMessage(Errors.message(REFUSED));
+        boolean sees = access.sees(AclOperation.DESCRIBE, ResourceType.TOPIC, name);
+        short error = sees && !isThere.test(name) ? Errors.UNKNOWN_TOPIC_OR_PARTITION : REFUSED;
+        return DeleteTopicsResponse.Topic.DEFAULT.withName(sees ? name : topic.name()).withTopicId(topic.topicId())
+                .withErrorCode(error).withErrorMessage(Errors.message(error));
     }
 
     static Screened createPartitions(Access access, CreatePartitionsRequest question) {

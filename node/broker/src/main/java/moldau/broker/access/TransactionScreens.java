@@ -97,7 +97,8 @@ final class TransactionScreens {
                 topic -> new TxnOffsetCommitResponse.Topic(topic.name(), topic.topicId(),
                         topic.partitions().stream().map(it -> new TxnOffsetCommitResponse.Partition(
                                 it.partitionIndex(), each)).toList()), refused);
-        if (refused.isEmpty()) return Screened.all(question);
+        // Even a request without topics would begin a transaction.
+        if (refused.isEmpty() && error == Errors.NONE) return Screened.all(question);
         if (rest.isEmpty()) return Screened.refused(TxnOffsetCommitResponse.DEFAULT.withTopics(refused));
         return Screened.part(question.withTopics(rest), TxnOffsetCommitResponse.class,
                 answer -> answer.withTopics(Access.both(answer.topics(), refused)));
