@@ -104,10 +104,6 @@ final class TxnIndex {
         return stored == 0 && waiting.isEmpty();
     }
 
-    boolean exists() {
-        return exists;
-    }
-
     void append(Workbench bench, AbortedTransaction aborted) {
         waiting.add(aborted);
         store(bench);

@@ -53,10 +53,6 @@ final class Coordinators<R, M extends Machine<R>> {
         standbys.stop();
     }
 
-    void leads(Partition partition) {
-        leads(partition, _ -> {});
-    }
-
     /// @param first gets the new coordinator before it loads the partition
     void leads(Partition partition, Consumer<Hosted<R, M>> first) {
         if (!partition.name().topic().equals(topic)) return;

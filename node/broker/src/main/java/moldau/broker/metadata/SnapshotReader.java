@@ -25,7 +25,6 @@ final class SnapshotReader implements AutoCloseable {
     private long position;
     private long nextOffset;
     private int epoch = -1;
-    private long lastContainedMs = -1;
     private boolean finished;
 
     SnapshotReader(Disk disk, Path path) {
@@ -79,9 +78,8 @@ final class SnapshotReader implements AutoCloseable {
     private List<MetadataRecord> control() {
         for (records.over(batch); records.next(); ) {
             switch (ControlType.of(records.key())) {
-                case SNAPSHOT_HEADER -> lastContainedMs = SnapshotHeaderRecord.read(
-                        ControlBatches.in(records.value(), ControlType.SNAPSHOT_HEADER), 0)
-                        .lastContainedLogTimestamp();
+                case SNAPSHOT_HEADER -> SnapshotHeaderRecord.read(
+                        ControlBatches.in(records.value(), ControlType.SNAPSHOT_HEADER), 0);
                 case SNAPSHOT_FOOTER -> finished = true;
                 default -> {
                     ControlRecord record = ControlBatches.read(records.key(), records.value());
@@ -104,15 +102,6 @@ final class SnapshotReader implements AutoCloseable {
     /// The quorum's records seen so far: `kraft.version` and voters.
     List<ControlRecord> controlRecords() {
         return control;
-    }
-
-    /// Of the last record that the snapshot covers; 0 in `bootstrap.checkpoint`.
-    long lastContainedMs() {
-        return lastContainedMs;
-    }
-
-    long sizeBytes() {
-        return file.size();
     }
 
     private Malformed damaged(String why) {

@@ -50,8 +50,4 @@ final class Watchers {
     void changed() {
         for (Seat each = ring.next; each != ring; each = each.next) each.watcher.changed();
     }
-
-    boolean isEmpty() {
-        return ring.next == ring;
-    }
 }

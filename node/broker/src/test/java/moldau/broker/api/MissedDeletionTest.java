@@ -111,6 +111,24 @@ class MissedDeletionTest {
         assertEquals(List.of(Errors.NONE, Errors.INVALID_PRODUCER_ID_MAPPING), verdicts);
     }
 
+    @Test
+    void aWriteIsRefusedIfItsTransactionEndsWhileTheCoordinatorIsAsked() {
+        isInTouch = false;
+
+        run(ofLeader, () -> {
+            ask(false);
+            ask(true);
+            participation.ended(partition, PRODUCER, (short) 0);
+        });
+        run(ofLeader, () -> {
+            ask(true);
+            participation.ended(partition, PRODUCER, (short) 1);
+        });
+
+        // With KIP-890, a marker of the writer's own epoch ends the transaction before the writer's.
+        assertEquals(List.of(Errors.TRANSACTION_ABORTABLE, Errors.NONE, Errors.TRANSACTION_ABORTABLE), verdicts);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aLeaderIsRefusedWhenAnotherTopicHasTakenTheName(boolean verifies) {

@@ -88,7 +88,7 @@ abstract class MovingReplica {
         private final SimWorld world = host.boot(1);
         final Shard shard;
         final LogMoves moves;
-        private final AssignedPartitions assigned;
+        final AssignedPartitions assigned;
         final DataDirectories dirs;
         final LogUpkeep upkeep;
         int appended;

@@ -68,11 +68,6 @@ public final class Leading {
         return epoch;
     }
 
-    /// The log's end when this epoch began.
-    public long startOffset() {
-        return startOffset;
-    }
-
     /// The end of the local log.
     public long endOffset() {
         return endOffset;

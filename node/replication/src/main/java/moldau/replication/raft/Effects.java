@@ -41,10 +41,6 @@ public final class Effects implements Iterable<Effect> {
         effects.add(effect);
     }
 
-    public boolean isEmpty() {
-        return effects.isEmpty();
-    }
-
     public List<Effect> list() {
         return List.copyOf(effects);
     }

@@ -221,6 +221,29 @@ class QuorumTest {
         assertTrue(taken.stream().noneMatch(each -> each instanceof Effect.AppendFetched));
     }
 
+    @Test
+    void aSecondLeaderOfOneEpochIsRefused() {
+        start(ElectionState.NONE, 1, ONE, TWO, THREE);
+        ask(new Request.BeginEpoch(ONE, 2, 1));
+
+        assertEquals(new Answer.BeginEpoch(Outcome.INVALID_REQUEST, 1, 2), ask(new Request.BeginEpoch(ONE, 3, 1)));
+        assertEquals(new Answer.EndEpoch(Outcome.INVALID_REQUEST, 1, 2), ask(new Request.EndEpoch(3, 1, List.of(ONE))));
+        assertEquals(2, quorum.describe(nowMs).leaderId());
+    }
+
+    @Test
+    void noLeaderMakesAFollowerTruncateWhatIsCommitted() {
+        append(1, 5);
+        start(new ElectionState(1, -1, null), 1, ONE, TWO, THREE);
+        Request first = sent(step(new Event.Requested(1, new Request.BeginEpoch(ONE, 2, 2))));
+        Request second = sent(step(new Event.Answered(2, first, new Answer.Records(2, 2, 5, 5, 0))));
+        assertEquals(5, quorum.highWatermark());
+
+        var diverging = new Answer.Diverging(2, 2, new OffsetAndEpoch(3, 1), 5);
+
+        assertEquals(List.of(), step(new Event.Answered(2, second, diverging)));
+    }
+
     /// Becomes leader of epoch 2 with the votes of itself and TWO.
     private void leadThree() {
         start(new ElectionState(1, -1, null), 1, ONE, TWO, THREE);

@@ -186,6 +186,25 @@ class VoterChangeTest {
         assertEquals(3, quorum.epoch());
     }
 
+    @Test
+    void aVoterNeedsAListenerAndTheVersionOfTheQuorum() {
+        lead(1);
+        observe();
+
+        for (Voter unfit : List.of(new Voter(FOUR, List.of(), (short) 0, (short) 1),
+                new Voter(FOUR, voter(FOUR).listeners(), (short) 0, (short) 0))) {
+            assertEquals(Outcome.INVALID_REQUEST, refused(new Request.AddVoter(unfit, true, 1_000)));
+        }
+    }
+
+    @Test
+    void onlyAVoterOfThisEpochIsUpdated() {
+        lead(1);
+
+        assertEquals(Outcome.VOTER_NOT_FOUND, refused(new Request.UpdateVoter(quorum.epoch(), voter(FOUR))));
+        assertEquals(Outcome.UNKNOWN_EPOCH, refused(new Request.UpdateVoter(quorum.epoch() + 1, voter(TWO))));
+    }
+
     private static boolean asksForVotes(List<Effect> effects) {
         return effects.stream().anyMatch(
                 each -> each instanceof Effect.Send(int _, Request.Vote vote) && vote.preVote());

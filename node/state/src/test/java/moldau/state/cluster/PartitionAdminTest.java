@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.base.fault.Malformed;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -307,6 +308,43 @@ class PartitionAdminTest {
         assertEquals(Errors.NONE, reassign(1, 2));
         stage.ask(it -> it.alterPartition(Requests.isr(stage.image(), "a", 0, 1, 2, 3)));
         assertEquals(Ids.of(1, 2), stage.partition("a", 0).isr());
+    }
+
+    @Test
+    void onlyTheLeaderChangesTheIsrAndOnlyInEpochsThatTheControllerKnows() {
+        stage.start(1, 2);
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        AlterPartitionRequest good = Requests.isr(stage.image(), "a", 0, 1);
+        var topic = good.topics().getFirst();
+        var row = topic.partitions().getFirst();
+
+        var errors = Stream.of(row.withLeaderEpoch(9), row.withPartitionEpoch(9), row.withPartitionIndex(9),
+                        row.withLeaderRecoveryState(PartitionImage.RECOVERING))
+                .map(each -> alter(good.withTopics(List.of(topic.withPartitions(List.of(each))))).errorCode()).toList();
+
+        assertEquals(List.of(Errors.NOT_CONTROLLER, Errors.NOT_CONTROLLER, Errors.UNKNOWN_TOPIC_OR_PARTITION,
+                Errors.INVALID_REQUEST), errors);
+        assertEquals(Errors.INVALID_REQUEST,
+                alter(good.withBrokerId(2).withBrokerEpoch(stage.image().broker(2).epoch())).errorCode());
+        assertEquals(Ids.of(1, 2), stage.partition("a", 0).isr());
+    }
+
+    @Test
+    void aReassignmentIsCancelledWithoutAFormerReplicaInSyncOnlyByAnUncleanElection() {
+        stage.start(1, 2, 3);
+        stage.create(Stage.topic("a", new int[] {1}));
+        reassign(2, 3);
+        alter(Requests.isr(stage.image(), "a", 0, 1, 2));
+        stage.heartbeat(stage.beat(1).withWantFence(true));
+        stage.heartbeat(stage.beat(1));
+        assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, reassign((int[]) null));
+
+        stage.ask(it -> it.incrementalAlterConfigs(
+                Requests.set(ConfigResource.topic("a"), "unclean.leader.election.enable", "true")));
+
+        assertEquals(Errors.NONE, reassign((int[]) null));
+        assertEquals(Ids.of(1), stage.partition("a", 0).replicas());
+        assertEquals(1, stage.partition("a", 0).leader());
     }
 
     private void inSyncAreOneAndThree() {
