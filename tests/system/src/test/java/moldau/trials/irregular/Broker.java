@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -27,11 +28,13 @@ final class Broker implements AutoCloseable {
     private static final byte[] PROBE = {0, 18, 0, 0, 0, 0, 0, CORRELATION_ID + 1, 0, 0};
 
     private final int[] ports = {FreePort.next(), FreePort.next()};
-    private final Socket[] sockets = new Socket[ports.length];
+    private final Map<Route, Socket> sockets = new HashMap<>();
     private final Path home;
     private final Member node;
     /// What all scenes share.
     final Map<String, Object> shared = new HashMap<>();
+
+    private record Route(String from, int port) {}
 
     Broker(Member.Make make, Path home) {
         this(make, home, Map.of());
@@ -72,27 +75,33 @@ final class Broker implements AutoCloseable {
 
     /// The next request comes on a new connection.
     void reconnect() throws IOException {
-        for (int i = 0; i < sockets.length; i++) disconnect(i);
+        for (Route each : List.copyOf(sockets.keySet())) disconnect(each);
     }
 
     Outcome ask(Case it, byte[] frame) {
-        int listener = it.sample().api().onBroker() ? 0 : 1;
+        return ask("127.0.0.1", it, frame);
+    }
+
+    /// @param from the client's loopback address
+    Outcome ask(String from, Case it, byte[] frame) {
+        var route = new Route(from, ports[it.sample().api().onBroker() ? 0 : 1]);
         try {
-            Outcome outcome = exchange(listener, it, frame);
-            if (outcome.isFailure() || it.path().equals("acks")) disconnect(listener);
+            Outcome outcome = exchange(route, it, frame);
+            if (outcome.isFailure() || it.path().equals("acks")) disconnect(route);
             return outcome;
         } catch (IOException e) {
             throw new UncheckedIOException(it.toString(), e);
         }
     }
 
-    private Outcome exchange(int listener, Case it, byte[] frame) throws IOException {
-        if (sockets[listener] == null) {
-            sockets[listener] = new Socket("127.0.0.1", ports[listener]);
-            sockets[listener].setSoTimeout(ANSWER_MS_MAX);
-            sockets[listener].setTcpNoDelay(true);
+    private Outcome exchange(Route route, Case it, byte[] frame) throws IOException {
+        Socket socket = sockets.get(route);
+        if (socket == null) {
+            socket = new Socket("127.0.0.1", route.port, InetAddress.getByName(route.from), 0);
+            socket.setSoTimeout(ANSWER_MS_MAX);
+            socket.setTcpNoDelay(true);
+            sockets.put(route, socket);
         }
-        Socket socket = sockets[listener];
         try {
             send(socket, frame);
             if (it.key() == ApiKeys.PRODUCE && it.path().equals("acks")) send(socket, PROBE);
@@ -115,14 +124,13 @@ final class Broker implements AutoCloseable {
                 ByteBuffer.allocate(Integer.BYTES + frame.length).putInt(frame.length).put(frame).array());
     }
 
-    private void disconnect(int listener) throws IOException {
-        if (sockets[listener] != null) sockets[listener].close();
-        sockets[listener] = null;
+    private void disconnect(Route route) throws IOException {
+        sockets.remove(route).close();
     }
 
     @Override
     public void close() throws IOException {
         node.close();
-        for (int listener = 0; listener < sockets.length; listener++) disconnect(listener);
+        reconnect();
     }
 }

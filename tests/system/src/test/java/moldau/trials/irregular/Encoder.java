@@ -23,14 +23,20 @@ final class Encoder {
     private static final int[] UNKNOWN_TAGS = {900, 70, 70};
 
     private final Case it;
-    private final Function<String, Object> scene;
+    private Function<String, Object> scene;
+    private final Function<String, Object> ofSecondElement;
     private final boolean isFlexible;
     private final List<Case> variations = new ArrayList<>();
     private ByteArrayOutputStream out = new ByteArrayOutputStream();
 
     /// @param scene gives the value of a word that the sample marks with `$`
     Encoder(Case it, Function<String, Object> scene) {
+        this(it, scene, scene);
+    }
+
+    Encoder(Case it, Function<String, Object> scene, Function<String, Object> ofSecondElement) {
         this.it = it;
+        this.ofSecondElement = ofSecondElement;
         this.scene = scene;
         this.isFlexible = it.sample().api().isFlexible(it.version());
     }
@@ -101,7 +107,12 @@ final class Encoder {
         } else if (type.isArray()) {
             int count = isNull ? -1 : count(given, oddity);
             length(count, Integer.BYTES);
-            for (int i = 0; i < count; i++) element(type.arrayElementType().orElseThrow(), path, text);
+            Function<String, Object> outer = scene;
+            for (int i = 0; i < count; i++) {
+                element(type.arrayElementType().orElseThrow(), path, text);
+                scene = ofSecondElement;
+            }
+            scene = outer;
         } else {
             Object value = text != null && text.startsWith("$") ? scene.apply(text.substring(1)) : text;
             if (isNull) length(-1, kind.equals("STRING") ? Short.BYTES : Integer.BYTES);

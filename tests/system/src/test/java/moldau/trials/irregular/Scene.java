@@ -60,6 +60,11 @@ final class Scene {
         return new Encoder(it, this::value).frame();
     }
 
+    /// As above. The second element of a list names what `second` has.
+    byte[] frame(Case it, Scene second) {
+        return new Encoder(it, this::value, second::value).frame();
+    }
+
     private Object value(String word) {
         return kept(made, word, () -> make(word));
     }
@@ -143,7 +148,7 @@ final class Scene {
     /// Sends a sample until the broker is ready for it.
     ///
     /// @param changes pairs of a field's name and its value
-    private Outcome prepare(String sample, String... changes) {
+    Outcome prepare(String sample, String... changes) {
         Case it = plain(sample, changes);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(READY_SECONDS_MAX);
         while (true) {
