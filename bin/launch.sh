@@ -103,6 +103,10 @@ progress() {
   done
 }
 
+# The JVM ignores an AOT cache unless it adds the same modules as the training did, and any option for remote JMX adds
+# this one. A Java agent adds another and so runs without the cache, whose classes would be loaded before it sees them.
+CACHE_MODULES=--add-modules=jdk.management.agent
+
 # The AOT caches: classes loaded and linked beforehand, one for a server and one for every other command,
 # which should not map a broker to print three lines. They belong to one JDK build and these jars; the JVM
 # ignores one that does not fit, and we start a little slower.
@@ -125,7 +129,7 @@ find_cache() { # [COMMAND]
 train() (
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   local server=$LIB/moldau-server-$JDK_BUILD.aot tool=$LIB/moldau-tool-$JDK_BUILD.aot log=$LIB/training.log
-  local flags="$JAVA_FLAGS -XX:+UseSerialGC -Xlog:aot=off -Xlog:cds=off"
+  local flags="$JAVA_FLAGS $CACHE_MODULES -XX:+UseSerialGC -Xlog:aot=off -Xlog:cds=off"
   : > "$LIB/.training"
   "$JDK/bin/java" -XX:AOTCacheOutput="$server.new" $flags -Xmx512m \
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main train \
@@ -229,7 +233,7 @@ launch() {
   # The JVM refuses the cache beside the options of class data sharing. By default it would also move the cache to a
   # random address, for which it rewrites every page, so that each process holds a private copy of all of it.
   [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \
-    && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off) \
+    && args+=(-XX:AOTCache="$CACHE" "$CACHE_MODULES" -Xlog:aot=off -Xlog:cds=off) \
     && args=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${args[@]}")
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o

@@ -47,7 +47,8 @@ public final class JavaCommand {
                 "-Dmoldau.checks=all", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         if (JAR != null) {
             train();
-            command.addAll(List.of("-XX:AOTCache=" + cache(role), "-Xlog:aot=off", "-Xlog:cds=off"));
+            command.addAll(List.of("-XX:AOTCache=" + cache(role), "--add-modules=jdk.management.agent",
+                    "-Xlog:aot=off", "-Xlog:cds=off"));
         }
         command.addAll(options);
         command.addAll(List.of("-cp", JAR == null ? classPath() : JAR.toString(), Main.class.getName()));
