@@ -12,6 +12,7 @@ import moldau.client.config.ProducerSettings;
 import moldau.streams.StreamsSettings;
 
 /// Prints each setting of this build with the part that takes it, as in `setting topic retention.ms`.
+@SuppressWarnings("deprecation")
 public final class OfferedSettings {
     private static final Map<String, SettingTable> TABLES = Map.ofEntries(
             Map.entry("node", BrokerSettings.TABLE),

@@ -63,6 +63,8 @@ public final class Admin implements AutoCloseable {
 
     private final Links links;
 
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Admin(Links links) {
         this.links = links;
     }
@@ -70,13 +72,16 @@ public final class Admin implements AutoCloseable {
     /// Opens an admin client. It connects to `bootstrap.servers`, or else to `bootstrap.controllers`, which serve fewer
     /// requests (KIP-919).
     ///
-    /// @param settings see [AdminSettings]
+    /// @param settings see [moldau.client.admin.AdminClientConfig]
     /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Admin open(Map<String, String> settings) {
         return open(null, settings);
     }
 
     /// As [#open(Map)]. A client of brokers runs in `lent` unless that is null.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public static Admin open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(AdminSettings.TABLE, settings).orThrow();
         IgnoredClientSettings.warn(IgnoredClientSettings.ADMIN, checked);
@@ -96,6 +101,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Returns the client's connections, for requests that have no method here.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Links links() {
         return links;
     }
@@ -112,6 +120,9 @@ public final class Admin implements AutoCloseable {
     public record NewTopic(String name, int partitions, short replication, Map<String, String> configs) {}
 
     /// Creates a topic, and returns its id, size and settings.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public CreateTopicsResponse.Topic createTopic(NewTopic topic, boolean validateOnly) {
         var configs = new ArrayList<CreateTopicsRequest.Config>();
         topic.configs().forEach((key, value) -> configs.add(new CreateTopicsRequest.Config(key, value)));
@@ -123,6 +134,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Creates a topic with all the options of the protocol, such as replica assignments.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public CreateTopicsResponse.Topic createTopic(CreateTopicsRequest.Topic topic, boolean validateOnly) {
         var request = CreateTopicsRequest.DEFAULT
                 .withTopics(List.of(topic))
@@ -166,6 +180,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Returns the partitions and leaders of all topics, including internal ones, sorted by name.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<MetadataResponse.Topic> topics() {
         var topics = new ArrayList<>(links.metadata(null, false).topics());
         topics.sort((one, two) -> one.name().compareTo(two.name()));
@@ -173,6 +190,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Returns the partitions and leaders of a topic, or null if it does not exist.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public MetadataResponse.Topic topic(String name) {
         var topic = links.metadata(List.of(name), false).topics().getFirst();
         if (topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) return null;
@@ -183,10 +203,14 @@ public final class Admin implements AutoCloseable {
     /// Describes topics in detail, including their eligible leader replicas (KIP-966).
     ///
     /// @param names null for all topics
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<DescribeTopicPartitionsResponse.Topic> describeTopics(List<String> names) {
         return TopicDetails.of(links, names);
     }
 
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public DescribeClusterResponse describeCluster() {
         return describeCluster(false);
     }
@@ -194,6 +218,8 @@ public final class Admin implements AutoCloseable {
     /// Describes the brokers, or the controllers if the client is connected to those.
     ///
     /// @param withFenced true to include fenced brokers (KIP-1073)
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public DescribeClusterResponse describeCluster(boolean withFenced) {
         return describeCluster(withFenced, false);
     }
@@ -201,6 +227,8 @@ public final class Admin implements AutoCloseable {
     /// Describes the brokers, or the controllers if the client is connected to those.
     ///
     /// @param withOperations true to include the caller's permissions on the cluster
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public DescribeClusterResponse describeCluster(boolean withFenced, boolean withOperations) {
         var request = DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(withFenced)
                 .withIncludeClusterAuthorizedOperations(withOperations)
@@ -211,6 +239,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Describes the brokers with the fenced ones, except before Apache Kafka 4.0, which cannot list those.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public DescribeClusterResponse registeredBrokers() {
         try {
             return describeCluster(true);
@@ -223,6 +254,8 @@ public final class Admin implements AutoCloseable {
     /// Returns the settings of a resource. A broker's settings come from that broker.
     ///
     /// @param keys null for all settings
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<DescribeConfigsResponse.Config> configs(byte type, String name, List<String> keys) {
         var request = DescribeConfigsRequest.DEFAULT
                 .withResources(List.of(new DescribeConfigsRequest.Resource(type, name, keys)))
@@ -239,6 +272,9 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the settings of several resources of one type, by name. The type must be one that every broker can
     /// describe. Resources that cannot be described are left out.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Map<String, List<DescribeConfigsResponse.Config>> configs(byte type, List<String> names) {
         return configs(type, names, null);
     }
@@ -246,6 +282,8 @@ public final class Admin implements AutoCloseable {
     /// Returns some settings of several resources of one type, by name.
     ///
     /// @param keys null for all settings
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Map<String, List<DescribeConfigsResponse.Config>> configs(
             byte type, List<String> names, List<String> keys) {
         var resources = new ArrayList<DescribeConfigsRequest.Resource>();
@@ -432,6 +470,8 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param before the first offset to keep, or -1 to delete everything below the high watermark
     /// @return the new start offset or the error of each partition
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public SortedMap<TopicPartition, DeleteRecordsResponse.Partition> deleteRecords(Map<TopicPartition, Long> before) {
         var found = new TreeMap<TopicPartition, DeleteRecordsResponse.Partition>();
         byLeader(before.keySet()).forEach((leader, partitions) -> {
@@ -477,11 +517,17 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Returns the cluster's finalized features, and the features that a broker supports (KIP-584).
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public ApiVersionsResponse features() {
         return checked(links.askAny(Link.HELLO, ApiVersionsResponse.class));
     }
 
     /// Returns the features as one node reports them.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public ApiVersionsResponse features(int node) {
         return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), Link.HELLO)));
     }
@@ -492,6 +538,9 @@ public final class Admin implements AutoCloseable {
     }
 
     /// Returns the APIs and versions that each broker supports, by address.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Map<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>> apiVersions() {
         var found = new LinkedHashMap<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>>();
         for (Endpoint each : links.brokers()) found.put(each, links.versions(each));

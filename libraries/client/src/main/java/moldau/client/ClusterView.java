@@ -14,6 +14,9 @@ import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
 /// Converts a broker's metadata response to the classes of Kafka's API.
+///
+/// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+@Deprecated(since = "0.7.0")
 public final class ClusterView {
     private ClusterView() {}
 

@@ -268,7 +268,7 @@ public final class Consumer implements AutoCloseable {
 
     /// Opens a consumer.
     ///
-    /// @param settings see [ConsumerSettings]
+    /// @param settings see [moldau.client.consumer.ConsumerConfig]
     /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Consumer open(Map<String, String> settings) {
         return open(null, settings);
@@ -276,6 +276,9 @@ public final class Consumer implements AutoCloseable {
 
     /// Opens a consumer on the first event loop of the caller's [World], such as a simulated one. With automatic
     /// commits off, a [#poll] with a timeout of zero does not block.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Consumer open(World lent, Map<String, String> settings) {
         return open(lent, settings, Shape.RECEIVED, List.of());
     }
@@ -284,12 +287,17 @@ public final class Consumer implements AutoCloseable {
     ///
     /// @param shape converts each record
     /// @param assignors replace `partition.assignment.strategy`, unless the list is empty
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Consumer open(
             World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors) {
         return open(lent, settings, shape, assignors, ConsumerObserver.NONE);
     }
 
     /// Opens a consumer for [#poll(Duration, BiConsumer)] that records metrics.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
             ConsumerObserver observer) {
         return openAs(lent, settings, shape, bySettings(assignors), observer);
@@ -307,6 +315,9 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// Opens a consumer whose group protocol the caller supplies. Streams uses this.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Consumer openAs(World lent, Map<String, String> settings, Shape<?> shape,
             GroupMember.Protocol protocol, ConsumerObserver observer) {
         return create(lent, settings, new HandedOut.AsRecords<>(shape), protocol, observer);
@@ -327,6 +338,9 @@ public final class Consumer implements AutoCloseable {
     }
 
     /// Returns the consumer's cached metadata of brokers and topics.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Leaders leaders() {
         return leaders;
     }

@@ -68,6 +68,8 @@ public final class Groups {
     ///
     /// @param states the states to include; empty for all
     /// @param types the types to include; empty for all
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<ListGroupsResponse.Group> list(List<String> states, List<String> types) {
         var found = new TreeMap<String, ListGroupsResponse.Group>();
         for (Endpoint broker : links.brokers()) {
@@ -80,6 +82,9 @@ public final class Groups {
     }
 
     /// A group with its committed offsets.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public record Progress(ListGroupsResponse.Group group, Map<TopicPartition, Committed> committed) {}
 
     /// Returns the groups that one broker coordinates, with their committed offsets, or with the start offsets of share
@@ -139,6 +144,9 @@ public final class Groups {
 
     /// Describes groups that one broker coordinates, by name. Share groups are left out, and so are groups that have
     /// been deleted meanwhile or that the caller may not describe.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Map<String, GroupDescription> describeAt(int broker, List<ListGroupsResponse.Group> groups) {
         Endpoint at = links.broker(broker);
         var found = new TreeMap<String, GroupDescription>();
@@ -178,6 +186,9 @@ public final class Groups {
     }
 
     /// Finds the broker that coordinates a group.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public FindCoordinatorResponse.Coordinator coordinator(String group) {
         return links.coordinatorOf(group);
     }
@@ -248,6 +259,9 @@ public final class Groups {
     }
 
     /// Describes a classic group, with the raw metadata of its members.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
         var request = new DescribeGroupsRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
@@ -407,6 +421,8 @@ public final class Groups {
     /// Removes members by their member ids, or by the instance ids of static members.
     ///
     /// @return the result for each member
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<LeaveGroupResponse.Member> leave(String group, List<LeaveGroupRequest.Member> members) {
         var request = LeaveGroupRequest.DEFAULT.withGroupId(group).withMembers(members);
         var answer = ask(group, request, Short.MAX_VALUE, LeaveGroupResponse.class);

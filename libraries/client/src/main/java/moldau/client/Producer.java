@@ -36,13 +36,16 @@ public final class Producer implements AutoCloseable {
 
     /// Opens a producer.
     ///
-    /// @param settings see [ProducerSettings]
+    /// @param settings see [moldau.client.producer.ProducerConfig]
     /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Producer open(Map<String, String> settings) {
         return open(null, settings);
     }
 
     /// Opens a producer on the first event loop of the caller's [World], such as a simulated one.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Producer open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
@@ -50,6 +53,9 @@ public final class Producer implements AutoCloseable {
 
     /// Opens a producer in the caller's [World] that records metrics, and waits up to `max.block.ms` for brokers that
     /// refuse connections. Streams uses this.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
+    @Deprecated(since = "0.7.0")
     public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.STREAMS, lent, checked, metrics);

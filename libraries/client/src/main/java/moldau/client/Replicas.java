@@ -101,6 +101,9 @@ public final class Replicas {
     }
 
     /// Returns the reassignments that are in progress.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public SortedMap<TopicPartition, ListPartitionReassignmentsResponse.Partition> moving() {
         var request = ListPartitionReassignmentsRequest.DEFAULT
                 .withTimeoutMs((int) links.timeoutMs()).withTopics(null);
@@ -139,6 +142,9 @@ public final class Replicas {
     }
 
     /// Describes the log directories of one broker.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public List<DescribeLogDirsResponse.LogDir> logDirs(int broker) {
         Endpoint at = links.broker(broker);
         var answer = (DescribeLogDirsResponse) links.await(

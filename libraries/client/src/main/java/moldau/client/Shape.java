@@ -16,5 +16,7 @@ public interface Shape<R> {
     /// Converts one record.
     ///
     /// @param at the record, which is valid only during this call
+    /// @deprecated It exposes internal types. Programs should use [Received].
+    @Deprecated(since = "0.7.0")
     R of(TopicPartition partition, Batch batch, Records at);
 }

@@ -26,6 +26,9 @@ public final class StreamsGroups {
     }
 
     /// A streams group, with the number of partitions of each of its input topics.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public record Running(StreamsGroupDescribeResponse.Group group, Map<String, Integer> partitions) {
         /// Returns the subtopologies, or none if the broker does not report them.
         public List<Subtopology> subtopologies() {

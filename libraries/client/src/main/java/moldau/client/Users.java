@@ -28,6 +28,8 @@ public final class Users {
     /// Sets or replaces a user's password.
     ///
     /// @param iterations the hash iterations, at least [ScramMechanism#ITERATIONS_MIN]
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public void set(String user, ScramMechanism mechanism, int iterations, Secret password) {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
@@ -39,12 +41,17 @@ public final class Users {
     /// Removes a user's credential for one mechanism.
     ///
     /// @throws Refused if the user has no such credential
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public void remove(String user, ScramMechanism mechanism) {
         alter(AlterUserScramCredentialsRequest.DEFAULT.withDeletions(List.of(
                 new AlterUserScramCredentialsRequest.Deletion(user, mechanism.code()))));
     }
 
     /// Sends a prepared request, which holds salted hashes instead of passwords.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public void alter(AlterUserScramCredentialsRequest request) {
         for (var each : links.askAny(request, AlterUserScramCredentialsResponse.class).results()) {
             Refused.check(each.errorCode(), "user " + each.user(), each.errorMessage());
@@ -54,6 +61,8 @@ public final class Users {
     /// Returns the mechanisms of each user, with their iterations. Users without credentials are left out.
     ///
     /// @param users empty for all users
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
+    @Deprecated(since = "0.7.0")
     public Map<String, Map<ScramMechanism, Integer>> describe(List<String> users) {
         var asked = new ArrayList<DescribeUserScramCredentialsRequest.User>();
         for (String each : users) asked.add(new DescribeUserScramCredentialsRequest.User(each));

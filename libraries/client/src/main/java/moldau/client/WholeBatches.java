@@ -9,5 +9,7 @@ public interface WholeBatches<R> {
     /// Converts one batch.
     ///
     /// @param batch is valid only during this call, and may begin before the consumer's position
+    /// @deprecated It exposes internal types. Programs should use [Received].
+    @Deprecated(since = "0.7.0")
     R of(TopicPartition partition, Batch batch);
 }

@@ -352,6 +352,9 @@ public class StreamsConfig extends AbstractConfig {
     }
 
     /// Returns the typed values, which you look up with the constants of [StreamsSettings].
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#values()].
+    @Deprecated(since = "0.7.0")
     public Settings settings() {
         return settings;
     }

@@ -20,6 +20,9 @@ import moldau.streams.processor.FailOnInvalidTimestamp;
 import moldau.streams.state.BuiltInDslStoreSuppliers;
 
 /// All settings of an application of streams, with Kafka's names, defaults and limits.
+///
+/// @deprecated It exposes internal types. Programs should use [StreamsConfig].
+@Deprecated(since = "0.7.0")
 public final class StreamsSettings {
     public static final SettingTable TABLE = new SettingTable();
 

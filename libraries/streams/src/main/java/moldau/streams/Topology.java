@@ -59,6 +59,9 @@ public class Topology {
     }
 
     /// Returns the internal form of the topology, which the library runs.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [#describe()].
+    @Deprecated(since = "0.7.0")
     public Blueprint blueprint() {
         return blueprint;
     }

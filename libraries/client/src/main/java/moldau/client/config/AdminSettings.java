@@ -10,6 +10,9 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of an admin client.
+///
+/// @deprecated It exposes internal types. Programs should use [moldau.client.admin.AdminClientConfig].
+@Deprecated(since = "0.7.0")
 public final class AdminSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

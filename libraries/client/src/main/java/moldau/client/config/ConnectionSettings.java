@@ -12,6 +12,9 @@ import moldau.base.settings.SettingTable;
 
 /// The settings that all clients share: bootstrap servers, connections and timeouts. A client's own table can override
 /// a default. These constants work with the settings of every client.
+///
+/// @deprecated It exposes internal types. Programs should use [moldau.client.CommonClientConfigs].
+@Deprecated(since = "0.7.0")
 public final class ConnectionSettings {
     public static final SettingTable TABLE = new SettingTable();
 

@@ -12,6 +12,9 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of a consumer.
+///
+/// @deprecated It exposes internal types. Programs should use [moldau.client.consumer.ConsumerConfig].
+@Deprecated(since = "0.7.0")
 public final class ConsumerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

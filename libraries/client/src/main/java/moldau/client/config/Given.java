@@ -86,6 +86,9 @@ public final class Given {
     }
 
     /// Returns the value of a setting, or its default.
+    ///
+    /// @deprecated It exposes internal types. Programs should use [moldau.client.common.config.AbstractConfig].
+    @Deprecated(since = "0.7.0")
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting.key());
         return value == null ? setting.preset() : switch (setting.read(text(value))) {

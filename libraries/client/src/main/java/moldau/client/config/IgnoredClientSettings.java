@@ -8,6 +8,9 @@ import moldau.base.settings.Settings;
 import org.slf4j.LoggerFactory;
 
 /// The settings that each kind of client accepts, because Apache Kafka's client has them, and that have no effect.
+///
+/// @deprecated It exposes internal types. Programs do not need it.
+@Deprecated(since = "0.7.0")
 public final class IgnoredClientSettings {
     private static final String BROKERS_ONLY = "only brokers validate tokens";
 

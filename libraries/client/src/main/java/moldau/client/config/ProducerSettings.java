@@ -15,6 +15,9 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of a producer.
+///
+/// @deprecated It exposes internal types. Programs should use [moldau.client.producer.ProducerConfig].
+@Deprecated(since = "0.7.0")
 public final class ProducerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

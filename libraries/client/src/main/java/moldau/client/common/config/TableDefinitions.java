@@ -8,6 +8,9 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Converts a table of settings to Kafka's [ConfigDef], so that each setting is declared only once.
+///
+/// @deprecated It exposes internal types. Programs should use [ConfigDef].
+@Deprecated(since = "0.7.0")
 public final class TableDefinitions {
     private static final String ASSIGNORS = "partition.assignment.strategy";
 
