@@ -10,6 +10,7 @@
   <dependencies>
     <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.agent</artifactId><version>${jacoco.version}</version><classifier>runtime</classifier></dependency>
     <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.cli</artifactId><version>${jacoco.version}</version><classifier>nodeps</classifier></dependency>
+    <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId><version>${jacoco.version}</version></dependency>
   </dependencies>
   <build>
     <directory>../target/coverage</directory>
