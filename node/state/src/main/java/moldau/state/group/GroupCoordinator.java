@@ -383,11 +383,11 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         if (active) observations.applying(record);
         switch (record) {
             case GroupRecord.Classic classic -> {
-                replay.apply(classic);
+                replay.apply(classic, offset);
                 if (classic.value() == null) existsByOffsets(classic.key().group());
             }
             case GroupRecord.Consumer consumer -> {
-                replay.apply(consumer);
+                replay.apply(consumer, offset);
                 if (active && consumer instanceof GroupRecord.Consumer.Epoch it && it.value() != null) {
                     consumerEpochCount++;
                 }

@@ -19,14 +19,17 @@ final class GroupReplay {
     /// of such tombstones followed by the record of the classic group.
     @NotReplayed("It matters only within one batch.")
     private String endedConsumerGroup;
+    /// Compaction can leave a later record of the classic group behind the tombstones, which only its offset shows.
+    @NotReplayed("It matters only within one batch.")
+    private long endedOffset;
 
     GroupReplay(Groups groups) {
         this.groups = groups;
     }
 
-    void apply(GroupRecord.Classic record) {
+    void apply(GroupRecord.Classic record, long offset) {
         String id = record.key().group();
-        boolean isDowngrade = id.equals(endedConsumerGroup);
+        boolean isDowngrade = id.equals(endedConsumerGroup) && offset == endedOffset + 1;
         endedConsumerGroup = null;
         if (record.value() == null) {
             if (groups.get(id, ClassicGroup.class) != null) groups.remove(id);
@@ -42,7 +45,8 @@ final class GroupReplay {
     }
 
     /// Applies a consumer group record. It replaces a simple group, which exists only through its committed offsets.
-    void apply(GroupRecord.Consumer record) {
+    void apply(GroupRecord.Consumer record, long offset) {
+        endedOffset = offset;
         endedConsumerGroup = GroupRecords.isTombstone(record) ? record.group() : null;
         ConsumerGroup group = groups.get(record.group(), ConsumerGroup.class);
         if (group == null) {

@@ -204,6 +204,7 @@ final class MigrationTest extends MixedGroupCase {
 
         assertEquals(Errors.NONE, stage.beat(classic, 3));
         assertEquals("Stable", stage.state());
+        stage.checkReplay(stage.log.records.size(), false);
     }
 
     @Test

@@ -108,7 +108,10 @@ final class Stage implements Topics {
     /// Requires that the bytes of the log replay to the live state, also after compaction up to a random offset.
     void checkReplay(Choices choices) {
         int cleanEnd = choices.flip() ? 0 : choices.below(log.records.size() + 1);
-        boolean dropsTombstones = choices.flip();
+        checkReplay(cleanEnd, choices.flip());
+    }
+
+    void checkReplay(int cleanEnd, boolean dropsTombstones) {
         var newest = new HashMap<ByteBuffer, Integer>();
         for (int i = 0; i < cleanEnd; i++) newest.put(written(log.records.get(i), GroupRecords::writeKey), i);
         GroupCoordinator replayed = emptyCoordinator();
