@@ -29,7 +29,8 @@ void main(String[] files) throws Exception {
 void addIds(Path jar, Map<Long, Long> compiledIds) throws Exception {
     try (var zip = new ZipFile(jar.toFile())) {
         for (var entry : zip.stream().filter(each -> each.getName().endsWith(".class")).toList()) {
-            Path compiled = jar.resolveSibling("classes").resolve(entry.getName());
+            String name = entry.getName().replaceFirst("^META-INF/versions/[0-9]+/", "");
+            Path compiled = jar.resolveSibling("classes").resolve(name);
             if (!Files.exists(compiled)) continue;
             compiledIds.put(CRC64.classId(zip.getInputStream(entry).readAllBytes()),
                     CRC64.classId(Files.readAllBytes(compiled)));
