@@ -97,14 +97,14 @@ public final class SearchBounds {
         });
         lookUp(admin, timesMs).forEach((partition, first) -> {
             long end = ends.get(partition);
-            starts.merge(partition, first.offset() < 0 ? end : Math.min(first.offset(), end), Math::max);
+            starts.merge(partition, first < 0 ? end : Math.min(first, end), Math::max);
         });
         return starts;
     }
 
-    private static Map<TopicPartition, Admin.Position> lookUp(Admin admin, Map<TopicPartition, Long> timesMs) {
+    private static Map<TopicPartition, Long> lookUp(Admin admin, Map<TopicPartition, Long> timesMs) {
         try {
-            return timesMs.isEmpty() ? Map.of() : admin.offsets(timesMs);
+            return TimeLookup.firstOffsets(admin, timesMs);
         } catch (Refused | Unreachable _) {
             // A corrupt or remote segment can fail the lookup, although the search may never come to it.
             return Map.of();

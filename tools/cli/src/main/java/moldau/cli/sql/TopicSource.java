@@ -15,6 +15,7 @@ import moldau.client.TopicPartition;
 import moldau.client.WholeBatches;
 import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
+import moldau.registry.record.TimeLookup;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.message.MetadataResponse;
 
@@ -76,8 +77,9 @@ final class TopicSource {
     List<Slice> within(List<Slice> whole, ScanBounds bounds) {
         List<Slice> wanted = whole.stream().filter(each -> bounds.partitions.contains(each.partition.partition()))
                 .toList();
-        Map<TopicPartition, Long> byTime = bounds.timesMs.least <= 0 || wanted.isEmpty() ? Map.of()
-                : cluster.admin().offsets(wanted.stream().map(Slice::partition).toList(), bounds.timesMs.least);
+        var timesMs = new TreeMap<TopicPartition, Long>();
+        if (bounds.timesMs.least > 0) wanted.forEach(each -> timesMs.put(each.partition, bounds.timesMs.least));
+        Map<TopicPartition, Long> byTime = TimeLookup.firstOffsets(cluster.admin(), timesMs);
         var slices = new ArrayList<Slice>();
         for (Slice each : wanted) {
             long first = byTime.getOrDefault(each.partition, each.from);

@@ -1,0 +1,39 @@
+package moldau.registry.record;
+
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+
+/// Finds where a search or a query with an earliest time may begin.
+///
+/// Apache Kafka looks for a time only in the first segment that has reached it. If that segment's matches have been
+/// deleted, it answers that there is no record, whatever the later segments hold. So that answer is checked against
+/// the partition's largest timestamp.
+public final class TimeLookup {
+    private static final byte READ_UNCOMMITTED = 0;
+
+    private TimeLookup() {}
+
+    /// Returns each partition's first offset at or after its time, or -1 if there is none. A partition is left out if
+    /// it has to be read from its start. Blocks.
+    public static Map<TopicPartition, Long> firstOffsets(Admin admin, Map<TopicPartition, Long> timesMs) {
+        var firsts = new TreeMap<TopicPartition, Long>();
+        var doubted = new TreeMap<TopicPartition, Long>();
+        admin.offsets(timesMs).forEach((partition, first) -> {
+            firsts.put(partition, first.offset());
+            if (first.offset() < 0) doubted.put(partition, Admin.MAX_TIMESTAMP);
+        });
+        if (doubted.isEmpty()) return firsts;
+        try {
+            admin.offsetsAtOnce(doubted, READ_UNCOMMITTED).forEach((partition, latest) -> {
+                if (latest.timestampMs() >= timesMs.get(partition)) firsts.remove(partition);
+            });
+        } catch (Refused | Unreachable _) {
+            // Not every broker can name the largest timestamp, and then its first answer stands.
+        }
+        return firsts;
+    }
+}

@@ -1,0 +1,69 @@
+package moldau.trials.tools;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import moldau.broker.metadata.Format;
+import moldau.cli.Main;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.registry.record.TimeLookup;
+import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.Member;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Searches and queries skip by time only as far as Apache Kafka's lookup can be trusted.
+@Tag("long")
+@Tag("mixed")
+@Tag("services")
+class SearchInApacheTest {
+    private static final TopicPartition EVENTS = new TopicPartition("events", 0);
+    /// Two such values fill a segment.
+    private static final byte[] VALUE = "x".repeat(400_000).getBytes(UTF_8);
+
+    @Test
+    void aDeletedRecordWithALateTimeHidesNoOthers(@TempDir Path home) {
+        int[] ports = {FreePort.next(), FreePort.next()};
+        long nowMs = System.currentTimeMillis();
+        try (Member apache = Member.both(Member.Make.APACHE, 1, ports, home, Format.Quorum.None.FIXED, Map.of())
+                        .with("controller.quorum.voters", "1@127.0.0.1:" + ports[1]).start();
+                Admin admin = Admin.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
+            admin.createTopic(new Admin.NewTopic("events", 1, (short) 1, Map.of("segment.bytes", "1048576")), false);
+            try (Producer producer = Producer.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
+                for (long timeMs : List.of(nowMs, nowMs - 60_000, nowMs)) {
+                    producer.send(new Event("events", 0, timeMs, null, VALUE, List.of()));
+                    producer.flush();
+                }
+            }
+            admin.deleteRecords(Map.of(EVENTS, 1L));
+            assertEquals(Map.of(EVENTS, -1L), admin.offsets(List.of(EVENTS), nowMs), "the broker misses offset 2");
+
+            String where = "_timestamp >= '" + Instant.ofEpochMilli(nowMs) + "'";
+            assertEquals(List.of("2"),
+                    run(apache, "consume", "events", "--from-beginning", "--exit", "--where", where, "-f", "%o\\n"));
+            assertEquals(List.of("_offset", "2"),
+                    run(apache, "sql", "select _offset from events where " + where, "-o", "csv"));
+            assertEquals(Map.of(EVENTS, -1L), TimeLookup.firstOffsets(admin, Map.of(EVENTS, nowMs + 1)));
+        }
+    }
+
+    private static List<String> run(Member broker, String... words) {
+        var out = new ByteArrayOutputStream();
+        var terminal = new Terminal(InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), System.err,
+                Map.of("MOLDAU_BROKERS", broker.bootstrap()), false, false, false);
+        assertEquals(0, Main.run(terminal, List.of(words)));
+        return out.toString(UTF_8).lines().toList();
+    }
+}
