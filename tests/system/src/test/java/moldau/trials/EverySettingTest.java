@@ -22,6 +22,7 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.GroupSettings;
+import moldau.broker.config.RouteSettings;
 import moldau.broker.config.TopicDefaults;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.WithoutEffect;
@@ -95,7 +96,9 @@ class EverySettingTest {
 
     private void note(JavaClass reader, JavaFieldAccess access) throws IllegalAccessException {
         JavaField field = (JavaField) access.getTarget().resolveMember().orElse(null);
-        if (field == null || !field.getRawType().isEquivalentTo(Setting.class)) return;
+        if (field == null) return;
+        boolean isRoute = field.getRawType().isEquivalentTo(RouteSettings.class);
+        if (!isRoute && !field.getRawType().isEquivalentTo(Setting.class)) return;
         // A field of an object holds a setting that was read from its table elsewhere.
         if (!field.getModifiers().contains(JavaModifier.STATIC)) return;
         String table = field.getOwner().getName();
@@ -104,6 +107,13 @@ class EverySettingTest {
                         || SHOWS_OR_JUDGES.contains(reader.getSimpleName()));
         boolean declares = access.getOrigin().getName().equals("<clinit>");
         if (judges || declares || !table.startsWith(CONFIG) && !table.equals(SECURITY)) return;
+        if (isRoute) {
+            var handle = field.reflect();
+            handle.setAccessible(true);
+            var route = (RouteSettings) handle.get(null);
+            ofBrokers.addAll(List.of(route.proxy().key(), route.truststore().key(), route.password().key()));
+            return;
+        }
         String key = ((Setting<?>) field.reflect().get(null)).key();
         if (table.equals(SECURITY)) {
             if (!ASKING.contains(reader.getName())) ofBrokers.add(key);
