@@ -48,7 +48,7 @@
 
   <properties>
     <!-- Moldau's version. After you change it, run .ci/write-docs, which writes it into the manual and the chart. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0</revision>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The files in a jar get this date, so that two builds of one commit give the same bytes. -->
