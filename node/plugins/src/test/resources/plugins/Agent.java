@@ -33,7 +33,8 @@ public final class Agent implements Authorizer {
             ((CompletableFuture<?>) System.getProperties().get("acme.release")).join();
         }
         boolean deletesAll = name.equals("kafka-cluster") && actions.getFirst().operation() == AclOperation.DELETE;
-        boolean isDenied = deletesAll || name.equals(System.getProperty("acme.denied"));
+        boolean isFrozen = actions.getFirst().operation() == AclOperation.CREATE && Boolean.getBoolean("acme.frozen");
+        boolean isDenied = deletesAll || isFrozen || name.equals(System.getProperty("acme.denied"));
         return List.of(isDenied ? AuthorizationResult.DENIED : AuthorizationResult.ALLOWED);
     }
 

@@ -30,8 +30,12 @@ import moldau.base.metrics.Reading;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Format;
+import moldau.client.net.Links;
 import moldau.server.NodeStorage;
 import moldau.server.Server;
+import moldau.wire.Errors;
+import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -133,9 +137,13 @@ class PluginsTest {
         return all;
     }
 
+    private static Endpoint listener(Server server, String name) {
+        return server.node().listeners().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow()
+                .bound();
+    }
+
     private static Map<String, Object> as(String user) {
-        String address = second.node().listeners().stream().filter(each -> each.name().equals("SASL_PLAINTEXT"))
-                .findFirst().orElseThrow().bound().toString();
+        String address = listener(second, "SASL_PLAINTEXT").toString();
         return new HashMap<>(Map.of("bootstrap.servers", address, "security.protocol", "SASL_PLAINTEXT",
                 "sasl.mechanism", "PLAIN", "sasl.jaas.config", PLAIN + "username=\"" + user + "\" password=\"pw\";"));
     }
@@ -398,6 +406,46 @@ class PluginsTest {
                 }
             }
             assertNull(System.getProperty("acme.blocked"));
+        }
+    }
+
+    @Test
+    void theInternalTopicsOfAStreamsGroupAreAuthorizedOffTheEventLoops() throws Exception {
+        var counts = StreamsGroupHeartbeatRequest.Subtopology.DEFAULT.withSubtopologyId("0")
+                .withSourceTopics(List.of("clicks"))
+                .withStateChangelogTopics(List.of(StreamsGroupHeartbeatRequest.TopicInfo.DEFAULT.withName("counts")));
+        var beat = StreamsGroupHeartbeatRequest.DEFAULT.withGroupId("counter").withMemberId("member");
+        var join = beat.withTopology(new StreamsGroupHeartbeatRequest.Topology(0, List.of(counts)))
+                .withRebalanceTimeoutMs(1_000).withActiveTasks(List.of()).withStandbyTasks(List.of())
+                .withWarmupTasks(List.of());
+        try (var lone = Server.startDevelopment(settings("streams", "authorizer.class.name", "acme.heir.Agent"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", lone.bootstrapServers()));
+                var member = new Links(List.of(listener(lone, "PLAINTEXT")), "member", 60_000)) {
+            create(admin, "clicks", 1).get();
+            member.coordinator("counter");
+            System.setProperty("acme.frozen", "true");
+            StreamsGroupHeartbeatResponse answer = heartbeat(member, join);
+            assertTrue(answer.status().toString().contains("is not authorized to create counts"), answer.toString());
+            assertEquals(Set.of("clicks"), admin.listTopics().names().get());
+
+            // Later heartbeats have no topology, so the connection must remember which topics are missing.
+            System.clearProperty("acme.frozen");
+            while (!admin.listTopics().names().get().contains("counts")) {
+                answer = heartbeat(member, beat.withMemberEpoch(answer.memberEpoch()));
+                assertEquals(Errors.NONE, answer.errorCode());
+            }
+            assertNull(System.getProperty("acme.blocked"));
+        } finally {
+            System.clearProperty("acme.frozen");
+        }
+    }
+
+    private static StreamsGroupHeartbeatResponse heartbeat(Links member, StreamsGroupHeartbeatRequest request) {
+        while (true) {
+            Endpoint coordinator = member.coordinator(request.groupId());
+            var answer = (StreamsGroupHeartbeatResponse) member.await(member.ask(coordinator, request));
+            if (!Errors.retriable(answer.errorCode())) return answer;
+            member.pause();
         }
     }
 

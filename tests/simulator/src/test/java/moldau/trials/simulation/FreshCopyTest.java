@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import moldau.base.Path;
 import moldau.log.SmallFile;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
@@ -42,6 +44,30 @@ class FreshCopyTest extends ReplicasFixture {
         assertEquals(all, read(1));
         kill(1, 2);
         start(1, 2, 3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aBrokerThatWasAwayKeepsItsLogWhileTheLeaderLacksASegment() {
+        create(COMPACTED);
+        write("erased", "personal");
+        var all = new ArrayList<>(write(0, 40));
+        stop(3);
+        write("erased", null);
+        all.addAll(writeSlowly(40, 120));
+        stop(2, 1);
+        disk(1).delete(files(1, ".log").get(1));
+        Path first = files(3, ".log").getFirst();
+        ByteBuffer kept = SmallFile.bytes(disk(3), first);
+        settings.put("log.cleaner.backoff.ms", "600000");
+
+        start(1, 3);
+        universe.run(20 * SECOND);
+
+        assertEquals(1, partition().leader());
+        assertFalse(partition().isr().has(3));
+        assertEquals(kept, SmallFile.bytes(disk(3), first));
+        start(2);
         assertAllServe(all);
     }
 

@@ -18,6 +18,7 @@ import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
 import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.DeleteRecordsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -206,6 +207,30 @@ class LostFilesTest extends ReplicasFixture {
         flip(3, files(3, ".log").get(2), 67);
         universe.run(30 * SECOND);
         assertAllServe(all);
+    }
+
+    @Test
+    void aCorruptBatchOfDeletedRecordsIsReplacedWithoutAnotherReplica() {
+        settings.put("moldau.scrub.interval.ms", "2000");
+        create();
+        List<String> all = write(0, 60);
+        ask(1, new DeleteRecordsRequest(List.of(
+                new DeleteRecordsRequest.Topic(TOPIC, List.of(new DeleteRecordsRequest.Partition(0, 5)))), 10_000));
+        stop(3, 2);
+        Path first = files(1, ".log").getFirst();
+        flip(1, first, 67);
+        ByteBuffer corrupt = SmallFile.bytes(disk(1), first);
+
+        await(() -> !corrupt.equals(SmallFile.bytes(disk(1), first)));
+
+        // A recovery of the whole log would cut it off at a batch that is still corrupt.
+        kill(1);
+        disk(1).delete(new Path("recovery-point-offset-checkpoint"));
+        start(1);
+        assertEquals(corrupt.limit(), SmallFile.bytes(disk(1), first).limit());
+        start(2, 3);
+        await(() -> partition().isr().size() == 3);
+        assertEquals(all.subList(5, 60), read(1, 5));
     }
 
     @Test

@@ -219,9 +219,13 @@ abstract class ReplicasFixture {
 
     /// What a `read_committed` consumer that retries gets from a broker, as `key=value`.
     List<String> read(int broker) {
+        return read(broker, 0);
+    }
+
+    List<String> read(int broker, long offset) {
         var found = new ArrayList<String>();
         long deadline = universe.nowNanos() + 60 * SECOND;
-        for (long next = 0; ; universe.run(SECOND / 10)) {
+        for (long next = offset; ; universe.run(SECOND / 10)) {
             FetchResponse.Partition row = fetch(broker, next);
             assertTrue(universe.nowNanos() < deadline, "broker " + broker + " at offset " + next + ": " + row);
             if (row.errorCode() == Errors.OFFSET_OUT_OF_RANGE) next = Copy.segmentBases(disk(broker), LOG).getFirst();
