@@ -19,6 +19,7 @@ import moldau.http.ServiceMemory;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.FieldPath;
 import moldau.registry.record.RecordFields;
+import moldau.registry.record.TimeLookup;
 
 /// A live chart of a topic's committed records, as a feed: the whole chart once a second.
 final class ChartApi {
@@ -112,8 +113,9 @@ final class ChartApi {
         void begin() {
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
             var counts = new TreeMap<TopicPartition, Long>();
-            cluster.admin().offsets(partitions, Math.max(0, tally.fromMs())).forEach((each, first) ->
-                    counts.put(each, first < 0 ? 0 : Math.max(0, ends.get(each) - first)));
+            var firsts = new TreeMap<>(consumer.beginningOffsets(partitions));
+            firsts.putAll(TimeLookup.firstOffsets(cluster.admin(), partitions, Math.max(0, tally.fromMs())));
+            firsts.forEach((each, first) -> counts.put(each, first < 0 ? 0 : Math.max(0, ends.get(each) - first)));
             long all = counts.values().stream().mapToLong(Long::longValue).sum();
             double share = Math.min(1, (double) BACKLOG_RECORDS_MAX / Math.max(1, all));
             consumer.assign(partitions);

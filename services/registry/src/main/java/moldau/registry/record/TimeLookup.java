@@ -1,5 +1,6 @@
 package moldau.registry.record;
 
+import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.client.Admin;
@@ -7,7 +8,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
-/// Finds where a search or a query with an earliest time may begin.
+/// Finds where the records from a time on begin, for callers that must not pass over any of them.
 ///
 /// Apache Kafka looks for a time only in the first segment that has reached it. If that segment's matches have been
 /// deleted, it answers that there is no record, whatever the later segments hold. So that answer is checked against
@@ -16,6 +17,13 @@ public final class TimeLookup {
     private static final byte READ_UNCOMMITTED = 0;
 
     private TimeLookup() {}
+
+    /// As [#firstOffsets(Admin, Map)], with one time for all partitions.
+    public static Map<TopicPartition, Long> firstOffsets(Admin admin, Collection<TopicPartition> partitions, long ms) {
+        var timesMs = new TreeMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) timesMs.put(each, ms);
+        return firstOffsets(admin, timesMs);
+    }
 
     /// Returns each partition's first offset at or after its time, or -1 if there is none. A partition is left out if
     /// it has to be read from its start. Blocks.
@@ -27,13 +35,19 @@ public final class TimeLookup {
             if (first.offset() < 0) doubted.put(partition, Admin.MAX_TIMESTAMP);
         });
         if (doubted.isEmpty()) return firsts;
+        var reached = new TreeMap<TopicPartition, Long>();
         try {
             admin.offsetsAtOnce(doubted, READ_UNCOMMITTED).forEach((partition, latest) -> {
-                if (latest.timestampMs() >= timesMs.get(partition)) firsts.remove(partition);
+                if (latest.timestampMs() >= timesMs.get(partition)) reached.put(partition, timesMs.get(partition));
             });
         } catch (Refused | Unreachable _) {
             // Not every broker can name the largest timestamp, and then its first answer stands.
         }
+        // The record with the largest timestamp may have arrived after the first answer.
+        admin.offsets(reached).forEach((partition, first) -> {
+            if (first.offset() < 0) firsts.remove(partition);
+            else firsts.put(partition, first.offset());
+        });
         return firsts;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.broker.metadata.Format;
 import moldau.cli.Main;
+import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Event;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Searches and queries skip by time only as far as Apache Kafka's lookup can be trusted.
+/// Searches, queries and trims go by time only as far as Apache Kafka's lookup can be trusted.
 @Tag("long")
 @Tag("mixed")
 @Tag("services")
@@ -56,14 +57,23 @@ class SearchInApacheTest {
             assertEquals(List.of("_offset", "2"),
                     run(apache, "sql", "select _offset from events where " + where, "-o", "csv"));
             assertEquals(Map.of(EVENTS, -1L), TimeLookup.firstOffsets(admin, Map.of(EVENTS, nowMs + 1)));
+
+            run(Exit.FAILED, apache, "topic", "trim", "events", "--before", "@" + nowMs, "--yes");
+            assertEquals(Map.of(EVENTS, 1L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
+            run(apache, "topic", "trim", "events", "--before", "@" + (nowMs + 1), "--yes");
+            assertEquals(Map.of(EVENTS, 3L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
         }
     }
 
     private static List<String> run(Member broker, String... words) {
+        return run(Exit.OK, broker, words);
+    }
+
+    private static List<String> run(int status, Member broker, String... words) {
         var out = new ByteArrayOutputStream();
         var terminal = new Terminal(InputStream.nullInputStream(), new PrintStream(out, true, UTF_8), System.err,
                 Map.of("MOLDAU_BROKERS", broker.bootstrap()), false, false, false);
-        assertEquals(0, Main.run(terminal, List.of(words)));
+        assertEquals(status, Main.run(terminal, List.of(words)));
         return out.toString(UTF_8).lines().toList();
     }
 }

@@ -77,9 +77,8 @@ final class TopicSource {
     List<Slice> within(List<Slice> whole, ScanBounds bounds) {
         List<Slice> wanted = whole.stream().filter(each -> bounds.partitions.contains(each.partition.partition()))
                 .toList();
-        var timesMs = new TreeMap<TopicPartition, Long>();
-        if (bounds.timesMs.least > 0) wanted.forEach(each -> timesMs.put(each.partition, bounds.timesMs.least));
-        Map<TopicPartition, Long> byTime = TimeLookup.firstOffsets(cluster.admin(), timesMs);
+        Map<TopicPartition, Long> byTime = bounds.timesMs.least <= 0 ? Map.of() : TimeLookup.firstOffsets(
+                cluster.admin(), wanted.stream().map(Slice::partition).toList(), bounds.timesMs.least);
         var slices = new ArrayList<Slice>();
         for (Slice each : wanted) {
             long first = byTime.getOrDefault(each.partition, each.from);
