@@ -232,8 +232,9 @@ launch() {
   find_letters
   # The JVM refuses the cache beside the options of class data sharing. By default it would also move the cache to a
   # random address, for which it rewrites every page, so that each process holds a private copy of all of it.
+  # Its warnings about the cache have several tags, and would go to the standard output that scripts read.
   [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \
-    && args+=(-XX:AOTCache="$CACHE" "$CACHE_MODULES" -Xlog:aot=off -Xlog:cds=off) \
+    && args+=(-XX:AOTCache="$CACHE" "$CACHE_MODULES" '-Xlog:aot*=off' -Xlog:cds=off) \
     && args=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${args[@]}")
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o

@@ -48,7 +48,7 @@ public final class JavaCommand {
         if (JAR != null) {
             train();
             command.addAll(List.of("-XX:AOTCache=" + cache(role), "--add-modules=jdk.management.agent",
-                    "-Xlog:aot=off", "-Xlog:cds=off"));
+                    "-Xlog:aot*=off", "-Xlog:cds=off"));
         }
         command.addAll(options);
         command.addAll(List.of("-cp", JAR == null ? classPath() : JAR.toString(), Main.class.getName()));

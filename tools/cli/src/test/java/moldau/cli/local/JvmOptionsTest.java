@@ -116,6 +116,18 @@ class JvmOptionsTest {
         assertFalse(run("server", Map.of("KAFKA_GC_LOG_OPTS", "-Xlog:gc*"), PRINT).contains("gc.txt"));
     }
 
+    /// Only some caches cause a warning, so the JVM is asked what it would log. It then fails for lack of jars.
+    @Test
+    void noWarningAboutTheAotCacheReachesTheOutputOfACommand() throws Exception {
+        write("moldau-server-" + Runtime.version() + ".aot", "");
+        var variables = Map.of("MOLDAU_LIB", root.toString(), "JAVA_HOME", System.getProperty("java.home"),
+                "KAFKA_OPTS", "-Xlog:logging=info");
+
+        String output = run("tool", variables, "! '" + SCRIPT.resolveSibling("kafka-storage.sh") + "' random-uuid");
+
+        assertTrue(output.lines().anyMatch(line -> line.contains("stdout") && line.contains("aot*=off")), output);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "KAFKA_HEAP_OPTS,            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=20",
