@@ -1,6 +1,10 @@
 package moldau.base.http;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -24,6 +28,8 @@ public final class RouteOptions {
     private final String server;
     private final Map<String, String> ssl = new HashMap<>();
     private Endpoint proxy;
+    /// False for Kafka's `ssl.*` settings, where a truststore without certificates is legal.
+    private boolean needsCertificates;
 
     /// @param server what errors call it, such as "the webhook"
     public RouteOptions(String server) {
@@ -41,6 +47,7 @@ public final class RouteOptions {
     /// @param location a PEM, JKS or PKCS12 file; empty for the JVM's truststore
     /// @param password empty if it has none
     public RouteOptions truststore(String location, String password) {
+        needsCertificates = true;
         return tls(Map.of(
                 SecurityKeys.SSL_TRUSTSTORE_LOCATION, location, SecurityKeys.SSL_TRUSTSTORE_PASSWORD, password));
     }
@@ -65,8 +72,10 @@ public final class RouteOptions {
         if (ssl.isEmpty()) return null;
         try {
             String truststore = ssl.get(SecurityKeys.SSL_TRUSTSTORE_LOCATION);
-            if (truststore != null && !isKeystore(files.apply(truststore))) {
-                ssl.putIfAbsent(SecurityKeys.SSL_TRUSTSTORE_TYPE, "PEM");
+            if (truststore != null) {
+                byte[] file = files.apply(truststore);
+                if (!isKeystore(file)) ssl.putIfAbsent(SecurityKeys.SSL_TRUSTSTORE_TYPE, "PEM");
+                else if (needsCertificates) checkCertificates(truststore, file);
             }
             Settings settings = Settings.parse(SecuritySettings.TABLE, ssl).orThrow();
             return TlsIdentity.read(settings, files, TlsIdentity.ClientCertificate.NONE).sockets();
@@ -74,6 +83,22 @@ public final class RouteOptions {
             throw new IllegalArgumentException(
                     "the TLS settings for " + server + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /// Without its password, a PKCS12 file opens as an empty store, and only the first request would fail.
+    private void checkCertificates(String location, byte[] file) {
+        String password = ssl.get(SecurityKeys.SSL_TRUSTSTORE_PASSWORD);
+        try {
+            // This type reads JKS too.
+            KeyStore store = KeyStore.getInstance("PKCS12");
+            store.load(new ByteArrayInputStream(file), password == null ? null : password.toCharArray());
+            if (store.size() > 0) return;
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(
+                    location + " cannot be read as a PEM, JKS or PKCS12 file: " + e.getMessage(), e);
+        }
+        throw new IllegalArgumentException(location + " has no trusted certificate"
+                + (password == null ? " that can be read without a password" : "") + "; a PEM file with the CA works");
     }
 
     /// JKS begins with its magic number, and PKCS #12 with the tag of a long ASN.1 sequence.
