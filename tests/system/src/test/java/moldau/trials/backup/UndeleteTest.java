@@ -80,6 +80,20 @@ class UndeleteTest {
     }
 
     @Test
+    void theReportBeforeASwitchToApacheKafkaNamesDeletedTopicsAndRestores() throws IOException {
+        try (var site = new Site(home, KEEPS)) {
+            site.run("topic", "create", "orders");
+            site.run("topic", "delete", "orders", "--yes");
+            site.run("topic", "create", "half", "-c", "moldau.restore.from=a-backup");
+
+            String report = site.run("cluster", "extensions");
+
+            assertTrue(report.contains("Deleted topics that can be undeleted\n  topic orders\n"), report);
+            assertTrue(report.contains("Unfinished restores\n  topic half: "), report);
+        }
+    }
+
+    @Test
     void onlyWhoMayDeletePurgesAndAFillingDiskDoes() throws IOException {
         try (var site = new Site(home, KEEPS)) {
             site.admin.users().set("viewer", ScramMechanism.SHA_512, 4096, new Secret("secret"));

@@ -17,6 +17,11 @@ enum Extension {
     MOVED_TOPICS("Topics that have moved to another cluster", """
             Apache Kafka accepts writes to them, and those records never reach the other cluster. Revoke the permission
             Write, or delete the topics, before you switch."""),
+    DELETED_TOPICS("Deleted topics that can be undeleted", """
+            Apache Kafka removes their files for good. Undelete those that you still need before you switch."""),
+    RESTORES("Unfinished restores", """
+            Apache Kafka cannot continue a restore, and accepts writes to the incomplete topic. Finish the restore, or
+            delete the topic, before you switch."""),
     GROUP_ACLS("ACLs for groups", """
             Apache Kafka matches them with nobody, so members lose what they allow and gain what they deny. Its brokers
             cannot join while there is a deny ACL for a group. Replace them with ACLs for users before you switch."""),
@@ -93,6 +98,7 @@ enum Extension {
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
             case "moldau.mirror" -> MIRRORS.unless(value, "");
             case "moldau.mirror.moved.to" -> MOVED_TOPICS.unless(value, "");
+            case "moldau.restore.from" -> RESTORES.unless(value, "");
             case "moldau.leader.epoch.min", "moldau.balance.history" -> null;
             default -> key.startsWith("moldau.mirror.") ? null : OTHER_SETTINGS;
         };

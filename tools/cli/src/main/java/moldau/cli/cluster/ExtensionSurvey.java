@@ -13,6 +13,8 @@ import moldau.client.Refused;
 import moldau.state.cluster.Acl;
 import moldau.wire.Errors;
 import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.message.DescribeClusterRequest;
+import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.ListConfigResourcesRequest;
@@ -47,6 +49,7 @@ final class ExtensionSurvey {
         int broker = survey.brokers();
         survey.describe(broker, Admin.TOPIC, "topic").forEach(survey::topic);
         survey.describe(broker, Admin.GROUP, "group").forEach((name, all) -> survey.settings("group", name, all));
+        survey.deletedTopics(broker);
         survey.groupAcls();
         survey.uses.sort(Comparator.comparing(Use::extension));
         return survey.uses;
@@ -67,6 +70,14 @@ final class ExtensionSurvey {
         if (moldau >= 0) return moldau;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                 "no broker of this cluster runs Moldau, and Apache Kafka does not show moldau.* settings");
+    }
+
+    private void deletedTopics(int broker) {
+        var cluster = (DescribeClusterResponse)
+                ask(broker, DescribeClusterRequest.DEFAULT.withIncludeDeletedTopics(true));
+        Refused.check(cluster.errorCode(), "the list of deleted topics", cluster.errorMessage());
+        cluster.deletedTopics().stream().map(DescribeClusterResponse.DeletedTopic::name).distinct().sorted()
+                .forEach(each -> uses.add(new Use(Extension.DELETED_TOPICS, "topic", each, "")));
     }
 
     private void groupAcls() {
