@@ -329,7 +329,7 @@ sections:
 
   - title: Tagged fields in stored records
     text: |
-      Each name ends with its tag. A reader skips the tags that it does not know, and leaves them out when it writes the state anew.
+      Each name ends with its tag. A reader skips the tags that it does not know, and leaves them out when it writes the state again.
     entries:
       - names: [SegmentNotes 100, SegmentNotes 101, SegmentNotes 102]
         since: 0.3.0
