@@ -56,6 +56,9 @@ final class StabilityPage {
             Each jar is an automatic module. Its name is that of the artifact with dots for hyphens, such as
             `moldau.client` or `moldau.kafka.clients`, even if you rename the file. The test drivers of Streams share
             packages with Streams itself, so run those tests on the class path.
+
+            An automatic module cannot require its dependencies, such as `org.slf4j`. Start a modular program with
+            `--add-modules ALL-MODULE-PATH`, or require them yourself.
             """;
 
     private StabilityPage() {}
