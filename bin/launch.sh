@@ -130,6 +130,8 @@ train() (
   unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   local server=$LIB/moldau-server-$JDK_BUILD.aot tool=$LIB/moldau-tool-$JDK_BUILD.aot log=$LIB/training.log
   local flags="$JAVA_FLAGS $CACHE_MODULES -XX:+UseSerialGC -Xlog:aot=off -Xlog:cds=off"
+  # Cached adapters are machine code for this processor, and can crash the JVM once the installation runs on another.
+  flags+=' -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching'
   : > "$LIB/.training"
   "$JDK/bin/java" -XX:AOTCacheOutput="$server.new" $flags -Xmx512m \
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main train \
