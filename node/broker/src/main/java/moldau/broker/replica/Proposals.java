@@ -224,9 +224,12 @@ public final class Proposals implements Shard.Joins, Component {
         underWay = false;
         if (stopped) return;
         for (Open each : asked) {
-            if (!each.isCurrent()) continue;
             AlterPartitionResponse.Partition row = answer.errorCode() == Errors.NONE
                     ? find(answer, each.partition()) : null;
+            if (row != null && row.errorCode() == Errors.NONE) {
+                LOG.info("The in-sync replicas of {} are now {}", each.partition(), row.isr());
+            }
+            if (!each.isCurrent()) continue;
             // A reassignment that ends with this change answers it with a new leader.
             if (row == null || row.errorCode() != Errors.NONE && row.errorCode() != Errors.NEW_LEADER_ELECTED) {
                 shard.traffic().inSyncChangeFailed();
@@ -248,25 +251,12 @@ public final class Proposals implements Shard.Joins, Component {
     }
 
     private void heard(Open one, AlterPartitionResponse.Partition row) {
-        Leading leading = one.leading();
         switch (row.errorCode()) {
+            // The change takes effect with the metadata, as Leading explains. None comes if nothing has changed.
             case Errors.NONE -> {
-                boolean same = row.leaderEpoch() == leading.epoch() && row.leaderId() == nodeId
-                        && row.isr().contains(nodeId);
-                if (!same) return; // newer metadata is on its way
-                int[] isr = row.isr().stream().mapToInt(Integer::intValue).toArray();
-                LOG.info("The in-sync replicas of {} are now {}", one.partition(), row.isr());
-                int before = leading.replicas().isr().length;
-                if (leading.accepted(one.proposal(), isr, row.partitionEpoch(), shard.clock().nowMs())) {
-                    one.partition().inSyncChanged();
-                }
-                one.partition().changed();
-                shard.traffic().inSyncChanged(before, leading.replicas().isr().length);
+                if (row.partitionEpoch() == one.proposal().partitionEpoch()) withdraw(one);
             }
-            case Errors.INELIGIBLE_REPLICA, Errors.OPERATION_NOT_ATTEMPTED -> {
-                leading.delayJoins(one.proposal(), shard.clock().nowMs());
-                if (leading.refused(one.proposal())) one.partition().inSyncChanged();
-            }
+            case Errors.INELIGIBLE_REPLICA, Errors.OPERATION_NOT_ATTEMPTED -> withdraw(one);
             // The controller knows better: its metadata will come, and until then both sets count.
             case Errors.FENCED_LEADER_EPOCH, Errors.NEW_LEADER_ELECTED, Errors.INVALID_UPDATE_VERSION,
                     Errors.UNKNOWN_TOPIC_ID, Errors.UNKNOWN_TOPIC_OR_PARTITION ->
@@ -275,6 +265,11 @@ public final class Proposals implements Shard.Joins, Component {
                     one.partition(), one.proposal());
             default -> again(one, RETRY_MS);
         }
+    }
+
+    private void withdraw(Open one) {
+        one.leading().delayJoins(one.proposal(), shard.clock().nowMs());
+        if (one.leading().refused(one.proposal())) one.partition().inSyncChanged();
     }
 
     /// Asks the same after a pause. However often it is asked, it is carried out at most once.

@@ -12,8 +12,12 @@ import java.util.function.IntPredicate;
 /// Who is in sync stands in the metadata. The leader proposes a change, one at a time, and until its
 /// fate is known counts both the old members and the new: nothing is committed that either set lacks.
 ///
+/// The new set comes from the metadata alone, and never from the controller's response. A response can overtake a
+/// rise of `min.insync.replicas`. The leader would then commit without a replica that the controller keeps as an
+/// eligible leader, and the election of that replica would lose records (I14).
+///
 /// ```text
-///               propose                      accepted: the new set
+///               propose
 ///   settled ─────────────────► proposed ───► refused: the old set          ───► settled
 ///      ▲                        │     ▲  ───► unanswered: asked again
 ///      └──── newer metadata ────┘     └──────────────┘
@@ -98,8 +102,8 @@ public final class Leading {
         return replicas.isr().length >= replicas.minIsrEffective();
     }
 
-    /// Takes what the metadata says now; progress of those who stay is kept. What is older than an
-    /// answer to a proposal of ours counts for nothing but its min ISR.
+    /// Takes what the metadata says now; progress of those who stay is kept. Without a newer partition epoch, only
+    /// the min ISR can have changed, and a proposal stands.
     ///
     /// @return whether the high watermark moved
     public boolean replicas(Replicas next, long nowMs) {
@@ -238,7 +242,7 @@ public final class Leading {
     }
 
     /// Proposes the in-sync replicas without those that have not been level with us for `lagMsMax`;
-    /// they count until the controller agrees.
+    /// they count until the metadata agrees.
     ///
     /// @return null if there are none, or a proposal is under way
     public Proposal leaveBehind(long nowMs, long lagMsMax) {
@@ -248,7 +252,7 @@ public final class Leading {
         return isr.length == replicas.isr().length ? null : propose(isr);
     }
 
-    /// Proposes the in-sync replicas without one of [SlowBrokers#suspects]; it counts until the controller agrees.
+    /// Proposes the in-sync replicas without one of [SlowBrokers#suspects]; it counts until the metadata agrees.
     ///
     /// @return null if it may stay, or a proposal is under way
     public Proposal leaveOut(int id, SlowBrokers slow, long nowMs) {
@@ -349,17 +353,6 @@ public final class Leading {
     /// The proposal whose fate is not known; null if there is none.
     public Proposal proposed() {
         return proposal;
-    }
-
-    /// The controller agreed, and these are the in-sync replicas now; an answer that newer metadata
-    /// overtook counts for nothing.
-    ///
-    /// @return whether the high watermark moved
-    public boolean accepted(Proposal answered, int[] isr, int partitionEpoch, long nowMs) {
-        if (answered != proposal || partitionEpoch < replicas.partitionEpoch()) return false;
-        proposal = null;
-        take(replicas.withIsr(isr, partitionEpoch), nowMs);
-        return advance();
     }
 
     /// The controller refused, and said that nothing has happened. (Where it knows of newer metadata

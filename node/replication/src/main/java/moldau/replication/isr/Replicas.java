@@ -35,10 +35,6 @@ public record Replicas(int self, int[] replicas, int[] isr, int minIsr, int part
         return contains(isr, id);
     }
 
-    Replicas withIsr(int[] isr, int partitionEpoch) {
-        return new Replicas(self, replicas, isr, minIsr, partitionEpoch);
-    }
-
     Replicas withMinIsr(int minIsr) {
         return new Replicas(self, replicas, isr, minIsr, partitionEpoch);
     }

@@ -231,7 +231,7 @@ class LeadingTest {
     }
 
     @Test
-    void whoeverLagsCountsUntilTheControllerAgreesThatItLeaves() {
+    void whoeverLagsCountsUntilTheMetadataSaysThatItHasLeft() {
         Leading leading = three(new Replicas(1, new int[] {1, 2, 3}, new int[] {1, 2, 3}, 2, 6));
         leading.appended(20);
         leading.fetched(follower(2), 20, 40_000);
@@ -241,19 +241,24 @@ class LeadingTest {
         assertArrayEquals(new int[] {1, 2}, proposal.isr());
         assertEquals(5, leading.highWatermark());
         assertNull(leading.leaveBehind(80_000, 30_000));
-        assertTrue(leading.accepted(proposal, new int[] {1, 2}, 7, 40_001));
+        assertTrue(leading.replicas(THREE, 40_001));
         assertEquals(20, leading.highWatermark());
     }
 
     @Test
-    void metadataOlderThanAnAnswerOfTheControllerIsPassedOver() {
-        Leading leading = three(THREE);
-        leading.fetched(follower(3), 10, 1);
-        leading.accepted(leading.join(3), new int[] {1, 2, 3}, 8, 2);
+    void nothingIsCommittedWithoutAReplicaThatLeavesAfterTheMinimumRose() {
+        int[] all = {1, 2, 3};
+        Leading leading = three(new Replicas(1, all, all, 2, 6));
+        leading.appended(20);
+        leading.fetched(follower(2), 20, 40_000);
+        Proposal proposal = leading.leaveBehind(40_000, 30_000);
 
-        leading.replicas(THREE, 3);
+        leading.replicas(new Replicas(1, all, all, 3, 6), 40_001);
+        assertEquals(proposal, leading.proposed());
+        leading.replicas(new Replicas(1, all, proposal.isr(), 3, 7), 40_002);
 
-        assertArrayEquals(new int[] {1, 2, 3}, leading.replicas().isr());
+        assertNull(leading.proposed());
+        assertEquals(5, leading.highWatermark());
     }
 
     @Test
@@ -263,7 +268,7 @@ class LeadingTest {
         Proposal proposal = leading.join(3);
         leading.replicas(new Replicas(1, new int[] {1, 2, 3}, new int[] {1}, 2, 9), 2);
 
-        assertFalse(leading.accepted(proposal, new int[] {1, 2, 3}, 8, 3));
+        assertFalse(leading.refused(proposal));
 
         assertArrayEquals(new int[] {1}, leading.replicas().isr());
         assertNull(leading.proposed());

@@ -108,12 +108,17 @@ final class PacedLeader implements SlowBrokers.Cluster {
         fenced.add(broker);
         for (Leading each : partitions) {
             int[] isr = IntStream.of(each.replicas().isr()).filter(id -> id != broker).toArray();
-            each.replicas(each.replicas().withIsr(isr, each.replicas().partitionEpoch() + 1), nowMs);
+            publish(each, isr);
         }
     }
 
     private void accept(Leading leading, Proposal proposal) {
-        if (proposal != null) leading.accepted(proposal, proposal.isr(), proposal.partitionEpoch() + 1, nowMs);
+        if (proposal != null) publish(leading, proposal.isr());
+    }
+
+    private void publish(Leading leading, int[] isr) {
+        Replicas was = leading.replicas();
+        leading.replicas(new Replicas(was.self(), was.replicas(), isr, was.minIsr(), was.partitionEpoch() + 1), nowMs);
     }
 
     @Override

@@ -92,18 +92,15 @@ final class SimulatedPartition {
         Leading leading = leader.leading;
         messages.add(() -> {
             short error = controller.alter(leader.id, proposal);
-            var image = controller.now();
             boolean lost = random.nextInt(100) < lossPercent;
             messages.add(() -> {
                 if (leader.leading != leading || leading.proposed() != proposal) return;
                 if (lost) {
                     propose(leader, proposal);
-                } else if (error == 0) {
-                    if (leading.accepted(proposal, image.isr(), image.partitionEpoch(), nowMs)) leader.moved();
                 } else if (error == SimulatedController.INELIGIBLE) {
                     sometimes.merge("ineligible", 1, Integer::sum);
                     if (leading.refused(proposal)) leader.moved();
-                } else {
+                } else if (error != 0) {
                     sometimes.merge("stale proposal", 1, Integer::sum);
                 }
             });

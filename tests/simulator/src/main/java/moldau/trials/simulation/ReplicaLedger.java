@@ -60,6 +60,7 @@ final class ReplicaLedger implements Witness {
         if (WildTopics.has(name.topic())) return;
         if (what.equals("committed")) {
             ends.merge(log, a, Math::max);
+            checkOwnMetadata(partition, (int) b);
             if (UncleanElections.isOwn(name)) return;
             if (++moves % EVERY == 0) committed(partition, name, a - 1, (int) b);
         } else {
@@ -104,22 +105,31 @@ final class ReplicaLedger implements Witness {
         return ends.getOrDefault(log, 0L);
     }
 
+    /// A leader whose ISR is ahead of its metadata may not know the `min.insync.replicas` that belongs to that ISR.
+    private void checkOwnMetadata(Partition partition, int partitionEpoch) {
+        Machine leader = cluster.machine(partition.leading().replicas().self());
+        if (leader.image() instanceof ClusterImage image
+                && image.partition(partition.topicId(), partition.index()) instanceof PartitionImage heard
+                && heard.partitionEpoch() < partitionEpoch) {
+            stage.verdict().broken("I18", leader + " committed records of " + partition + " in partition epoch "
+                    + partitionEpoch + ", which its metadata does not have yet");
+        }
+    }
+
     private void committed(Partition partition, TopicPartition name, long offset, int partitionEpoch) {
         PartitionImage newest = newest(partition);
-        // Until an answer of the controller is in somebody's metadata only the leader knows it.
         if (newest == null || newest.partitionEpoch() < partitionEpoch) return;
         var log = new LogId(partition.topicId(), name.partition());
         int leader = partition.leading().replicas().self();
         if (excused.test(leader)) return;
         long batch = platter(leader, log, name, false).batch(offset);
         boolean fsync = stage.profile().storage().fsync();
-        for (int i = 0; i < newest.isr().size(); i++) {
-            int id = newest.isr().get(i);
+        for (int id : newest.complete().toArray()) {
             if (excused.test(id)) continue;
             long found = platter(id, log, name, fsync).batch(offset);
             if (!stage.verdict().check(has(found, batch, name), "I17",
                     "n" + leader + " committed offset " + offset + " of " + name + ", and n" + id
-                    + ", in sync, does not have it" + (fsync ? " on its platter" : ""))) return;
+                    + ", in sync or eligible, does not have it" + (fsync ? " on its platter" : ""))) return;
         }
         // What is newer than the leader's metadata it cannot have asked about.
         if (newest.partitionEpoch() > partitionEpoch) return;
