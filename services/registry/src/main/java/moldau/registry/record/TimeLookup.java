@@ -1,12 +1,18 @@
 package moldau.registry.record;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.net.StoredBatches;
+import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Records;
 
 /// Finds where the records from a time on begin, for callers that must not pass over any of them.
 ///
@@ -49,5 +55,23 @@ public final class TimeLookup {
             else firsts.put(partition, first.offset());
         });
         return firsts;
+    }
+
+    /// Reads a partition that [#firstOffsets(Admin, Map)] has left out, until a record has reached the time. Blocks.
+    ///
+    /// @param end an offset up to which the partition is committed
+    /// @return the offset of that record, or -1 if there is none
+    public static long firstOffsetByReading(Admin admin, TopicPartition partition, long timeMs, long end) {
+        long start = admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+        Supplier<Batch> batches = new StoredBatches(admin, partition, Uuid.ZERO).between(start, end);
+        try (var records = new Records()) {
+            for (Batch batch = batches.get(); batch != null; batch = batches.get()) {
+                if (batch.maxTimestamp() < timeMs) continue;
+                for (records.over(batch); records.pass();) {
+                    if (records.offset() >= start && records.timestamp() >= timeMs) return records.offset();
+                }
+            }
+        }
+        return -1;
     }
 }

@@ -2,6 +2,7 @@ package moldau.trials.tools;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -18,6 +19,7 @@ import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.net.Wait;
 import moldau.registry.record.TimeLookup;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
@@ -39,11 +41,13 @@ class SearchInApacheTest {
         int[] ports = {FreePort.next(), FreePort.next()};
         long nowMs = System.currentTimeMillis();
         try (Member apache = Member.both(Member.Make.APACHE, 1, ports, home, Format.Quorum.None.FIXED, Map.of())
-                        .with("controller.quorum.voters", "1@127.0.0.1:" + ports[1]).start();
+                        .with("controller.quorum.voters", "1@127.0.0.1:" + ports[1])
+                        .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .with("allow.everyone.if.no.acl.found", "true").start();
                 Admin admin = Admin.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
             admin.createTopic(new Admin.NewTopic("events", 1, (short) 1, Map.of("segment.bytes", "1048576")), false);
             try (Producer producer = Producer.open(Map.of("bootstrap.servers", apache.bootstrap()))) {
-                for (long timeMs : List.of(nowMs, nowMs - 60_000, nowMs)) {
+                for (long timeMs : List.of(nowMs + 1_000, nowMs - 60_000, nowMs)) {
                     producer.send(new Event("events", 0, timeMs, null, VALUE, List.of()));
                     producer.flush();
                 }
@@ -56,13 +60,30 @@ class SearchInApacheTest {
                     run(apache, "consume", "events", "--from-beginning", "--exit", "--where", where, "-f", "%o\\n"));
             assertEquals(List.of("_offset", "2"),
                     run(apache, "sql", "select _offset from events where " + where, "-o", "csv"));
-            assertEquals(Map.of(EVENTS, -1L), TimeLookup.firstOffsets(admin, Map.of(EVENTS, nowMs + 1)));
+            assertEquals(Map.of(EVENTS, -1L), TimeLookup.firstOffsets(admin, Map.of(EVENTS, nowMs + 1_001)));
 
+            assertEquals(List.of("2"), run(apache, "consume", "events", "-o", "@" + nowMs, "--exit", "-f", "%o\\n"));
+            assertEquals("events 0 1 2", plannedTrim(apache, nowMs));
+            assertEquals("events 0 1 3", plannedTrim(apache, nowMs + 1), "only the deleted record is so recent");
+            assertEquals(List.of("topic events has no records before that point"),
+                    run(apache, "topic", "trim", "events", "--before", "@1969-12-31T23:59:59.999Z", "--yes"));
+
+            allowOnlyDeleting(apache);
             run(Exit.FAILED, apache, "topic", "trim", "events", "--before", "@" + nowMs, "--yes");
             assertEquals(Map.of(EVENTS, 1L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
-            run(apache, "topic", "trim", "events", "--before", "@" + (nowMs + 1), "--yes");
+            run(apache, "topic", "trim", "events", "--before", "@" + (nowMs + 1_001), "--yes");
             assertEquals(Map.of(EVENTS, 3L), admin.offsets(List.of(EVENTS), Admin.EARLIEST));
         }
+    }
+
+    private static String plannedTrim(Member broker, long timeMs) {
+        return run(broker, "topic", "trim", "events", "--before", "@" + timeMs, "--dry-run").getLast()
+                .replaceAll(" +", " ");
+    }
+
+    private static void allowOnlyDeleting(Member broker) {
+        run(broker, "acl", "grant", "ANONYMOUS", "delete", "topic", "events");
+        assertTrue(Wait.inRealTime().upTo(30_000).until(() -> run(broker, "acl", "ls").toString().contains("events")));
     }
 
     private static List<String> run(Member broker, String... words) {

@@ -12,11 +12,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.registry.record.EpochUnit;
+import moldau.registry.record.TimeLookup;
+import moldau.wire.Errors;
 
 /// Which offsets to read, as `-o` says it:
 ///
@@ -139,12 +143,30 @@ public record Span(Point from, Point to) {
                 admin.offsets(partitions, Admin.LATEST).forEach((each, end) ->
                         found.put(each, Math.max(starts.getOrDefault(each, 0L), end - minus)));
             }
+            // To a broker, a negative timestamp is a code, such as the one for the end of the log.
+            case Point.Time(long ms) when ms < 0 -> found.putAll(admin.offsets(partitions, Admin.EARLIEST));
             case Point.Time(long ms) -> {
                 Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-                admin.offsets(partitions, ms).forEach((each, at) ->
-                        found.put(each, at < 0 ? ends.get(each) : at));
+                Map<TopicPartition, Long> firsts = TimeLookup.firstOffsets(admin, partitions, ms);
+                ends.forEach((each, end) -> {
+                    long first = firsts.containsKey(each) ? firsts.get(each) : readUpTo(admin, each, ms, end);
+                    found.put(each, first < 0 ? end : first);
+                });
             }
         }
         return found;
+    }
+
+    /// Whoever trims a topic may lack the right to read it, and must learn why it is needed here.
+    private static long readUpTo(Admin admin, TopicPartition partition, long timeMs, long end) {
+        try {
+            return TimeLookup.firstOffsetByReading(admin, partition, timeMs, end);
+        } catch (Refused refused) {
+            if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;
+            throw Failure.of(Exit.FAILED, "M-2246 TIME_NOT_FOUND", "the leader of " + partition + " finds no record at"
+                            + " or after that time, although it reports such a timestamp, and you may not read the"
+                            + " topic to look for it")
+                    .hint("to go on", "get the right to read the topic, or give an offset in place of the time");
+        }
     }
 }

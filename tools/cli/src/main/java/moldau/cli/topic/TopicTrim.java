@@ -2,22 +2,18 @@ package moldau.cli.topic;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.registry.record.TimeLookup;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteRecordsResponse;
 
@@ -58,7 +54,6 @@ final class TopicTrim {
             terminal.out().println("topic " + name + " has no records before that point");
             return Exit.OK;
         }
-        if (point instanceof Span.Point.Time(long ms)) checkLookup(admin, before.keySet(), ms);
         var table = new Table("TOPIC", "PARTITION", "START", "NEW");
         before.forEach((each, offset) -> table.row(each.topic(), each.partition(), starts.get(each), offset));
         table.print(terminal.out());
@@ -70,15 +65,5 @@ final class TopicTrim {
             if (row.errorCode() != Errors.NONE) throw new Refused(row.errorCode(), each.getKey().toString(), null);
         }
         return Exit.OK;
-    }
-
-    /// A broker's wrong answer that no record is so recent would delete the whole partition.
-    private static void checkLookup(Admin admin, Set<TopicPartition> partitions, long timeMs) {
-        var doubted = new TreeSet<>(partitions);
-        doubted.removeAll(TimeLookup.firstOffsets(admin, partitions, timeMs).keySet());
-        if (doubted.isEmpty()) return;
-        throw Failure.of(Exit.FAILED, "M-2246 TIME_NOT_FOUND", "the leader of " + doubted.first() + " finds no record"
-                        + " at or after that time, although it reports such a timestamp. Nothing was deleted")
-                .hint("to trim this partition", "name it with -p, and give --before an offset");
     }
 }
