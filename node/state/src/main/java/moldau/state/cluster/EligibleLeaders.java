@@ -2,11 +2,12 @@ package moldau.state.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import moldau.wire.record.ClearElrRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.PartitionChangeRecord;
 
-/// What becomes of eligible leader replicas (KIP-966) when `min.insync.replicas` changes.
+/// What becomes of eligible leader replicas (KIP-966) when `min.insync.replicas` changes, or their feature does.
 ///
 /// They left the in-sync replicas when nothing could be committed without them any more. Where those that
 /// are left are enough under the new minimum a leader may go on without them: there they are forgotten.
@@ -25,14 +26,29 @@ final class EligibleLeaders {
     void minimumChanged(ConfigResource resource) {
         if (!scene.image().isElrEnabled()) return;
         Scene after = after();
+        BiPredicate<TopicImage, PartitionImage> isKept =
+                (topic, partition) -> isShort(topic, partition, scene) && isShort(topic, partition, after);
         if (resource.type() == ConfigResource.TOPIC) {
-            forget(scene.image().topic(resource.name()), after);
+            forget(scene.image().topic(resource.name()), isKept);
         } else if (resource.equals(ConfigResource.ALL_BROKERS)) {
-            var topics = new ArrayList<TopicImage>();
-            for (var entry : scene.image().topics()) topics.add(entry.getValue());
-            if (topics.stream().noneMatch(each -> hasSome(each, after))) records.add(ClearElrRecord.DEFAULT);
-            else for (TopicImage each : topics) forget(each, after);
+            forget(topicsWithSome(), isKept);
         }
+    }
+
+    /// While the feature is off, the controller does not follow the minimum by which a leader commits. So they stay
+    /// only where nobody is in sync, because nothing is committed there.
+    void featureSwitched() {
+        BiPredicate<TopicImage, PartitionImage> isKept = (_, partition) -> partition.isr().isEmpty();
+        List<TopicImage> topics = topicsWithSome();
+        if (topics.stream().anyMatch(each -> hasSome(each, isKept.negate()))) forget(topics, isKept);
+    }
+
+    private List<TopicImage> topicsWithSome() {
+        var topics = new ArrayList<TopicImage>();
+        for (var entry : scene.image().topics()) {
+            if (hasSome(entry.getValue(), (_, _) -> true)) topics.add(entry.getValue());
+        }
+        return topics;
     }
 
     /// With the minimum of then.
@@ -42,22 +58,27 @@ final class EligibleLeaders {
         return new Scene(fold.image(), scene.rules(), scene.random(), scene.nodeId());
     }
 
-    private void forget(TopicImage topic, Scene after) {
-        if (!hasSome(topic, after)) {
+    private void forget(List<TopicImage> all, BiPredicate<TopicImage, PartitionImage> isKept) {
+        if (all.stream().noneMatch(each -> hasSome(each, isKept))) records.add(ClearElrRecord.DEFAULT);
+        else for (TopicImage each : all) forget(each, isKept);
+    }
+
+    private void forget(TopicImage topic, BiPredicate<TopicImage, PartitionImage> isKept) {
+        if (!hasSome(topic, isKept)) {
             records.add(ClearElrRecord.DEFAULT.withTopicName(topic.name()));
             return;
         }
         for (int i = 0; i < topic.partitionCount(); i++) {
             PartitionImage partition = topic.partition(i);
-            if (!exist(partition) || isNeeded(topic, partition, after)) continue;
+            if (!exist(partition) || isKept.test(topic, partition)) continue;
             records.add(PartitionChangeRecord.DEFAULT.withTopicId(topic.id()).withPartitionId(i)
                     .withEligibleLeaderReplicas(List.of()).withLastKnownElr(List.of()));
         }
     }
 
-    private static boolean hasSome(TopicImage topic, Scene after) {
+    private static boolean hasSome(TopicImage topic, BiPredicate<TopicImage, PartitionImage> where) {
         for (int i = 0; i < topic.partitionCount(); i++) {
-            if (exist(topic.partition(i)) && isNeeded(topic, topic.partition(i), after)) return true;
+            if (exist(topic.partition(i)) && where.test(topic, topic.partition(i))) return true;
         }
         return false;
     }
@@ -66,7 +87,7 @@ final class EligibleLeaders {
         return !partition.elr().isEmpty() || !partition.lastKnownElr().isEmpty();
     }
 
-    private static boolean isNeeded(TopicImage topic, PartitionImage partition, Scene after) {
-        return partition.isr().size() < Math.min(after.minIsr(topic.name()), partition.replicas().size());
+    private static boolean isShort(TopicImage topic, PartitionImage partition, Scene when) {
+        return partition.isr().size() < Math.min(when.minIsr(topic.name()), partition.replicas().size());
     }
 }

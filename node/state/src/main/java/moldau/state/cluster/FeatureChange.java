@@ -104,6 +104,7 @@ final class FeatureChange {
                     + " information."));
         }
         if (name.equals(Features.ELR) && was == 0 && level > 0) keepMinIsr();
+        if (name.equals(Features.ELR) && was != level) new EligibleLeaders(scene, records).featureSwitched();
         records.add(FeatureLevelRecord.DEFAULT.withName(name).withFeatureLevel(level));
         return Problem.NONE;
     }

@@ -180,15 +180,20 @@ public final class PartitionChange {
 
     private void chooseElr() {
         if (!around.isElrEnabled()) return;
-        if (isr.size() >= Math.min(around.minIsr(), replicas.size())) {
+        if (canCommit(isr, replicas)) {
             elr = Ids.NONE;
             return;
         }
-        elr = was.complete()
+        // Metadata from another release may call replicas eligible beside an ISR that has committed without them.
+        elr = (canCommit(was.isr(), was.replicas()) ? was.isr() : was.complete())
                 .without(isr)
                 .where(replicas::has)
                 .without(wanted.stoppedUncleanly())
                 .sorted();
+    }
+
+    private boolean canCommit(Ids inSync, Ids all) {
+        return inSync.size() >= Math.min(around.minIsr(), all.size());
     }
 
     private void elect() {
@@ -199,7 +204,8 @@ public final class PartitionChange {
             leaderRecoveryState = PartitionImage.RECOVERING;
         } else if (elr.has(leader)) {
             isr = Ids.of(leader);
-            elr = elr.without(leader);
+            // The minimum may have been lowered to one while nobody led.
+            elr = canCommit(isr, replicas) ? Ids.NONE : elr.without(leader);
         }
         // Without eligible replicas the last in sync stays so, dead or not: who else could lead?
         if (isr.isEmpty() && !around.isElrEnabled()) isr = was.isr().where(replicas::has);

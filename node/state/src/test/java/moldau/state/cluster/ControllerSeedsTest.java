@@ -16,6 +16,7 @@ import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.UnregisterBrokerRequest;
 import moldau.wire.record.MetadataRecord;
+import moldau.wire.record.PartitionChangeRecord;
 import org.junit.jupiter.api.Test;
 
 /// Random operators, brokers that come, go, crash and fall silent; a model of what was answered.
@@ -38,6 +39,8 @@ class ControllerSeedsTest {
         final TreeMap<Integer, Long> incarnations = new TreeMap<>();
         /// Written and read again, as another node gets them.
         final List<MetadataRecord> read = new ArrayList<>();
+        /// The replicas that were in sync when a partition could last commit records, or have been since.
+        final TreeMap<String, Ids> complete = new TreeMap<>();
         long nextProducerId;
 
         Run(int seed) {
@@ -58,6 +61,7 @@ class ControllerSeedsTest {
                 step();
                 write();
                 checkModel(step);
+                stage.image().topics().each((_, topic) -> checkEligibleLeaders(topic));
                 if (random.nextInt(40) == 0) {
                     snapshot = new ClusterFold(ClusterImage.EMPTY);
                     stage.image().records(snapshot::apply);
@@ -75,7 +79,7 @@ class ControllerSeedsTest {
         }
 
         void step() {
-            switch (random.nextInt(14)) {
+            switch (random.nextInt(16)) {
                 case 0 -> create();
                 case 1 -> delete();
                 case 2 -> grow();
@@ -88,6 +92,8 @@ class ControllerSeedsTest {
                 case 10 -> elect();
                 case 11 -> forget();
                 case 12 -> allocate();
+                case 13 -> changeMinimum();
+                case 14 -> switchEligibleLeaders();
                 default -> beatAll();
             }
         }
@@ -134,6 +140,31 @@ class ControllerSeedsTest {
             if (code == Errors.NONE) retention.put(name, value);
             assertEquals(partitions.containsKey(name)
                     ? Errors.NONE : Errors.UNKNOWN_TOPIC_OR_PARTITION, code);
+        }
+
+        void changeMinimum() {
+            ConfigResource resource = random.nextBoolean()
+                    ? ConfigResource.ALL_BROKERS : ConfigResource.topic("t" + random.nextInt(8));
+            String value = Integer.toString(1 + random.nextInt(3));
+            stage.ask(it -> it.incrementalAlterConfigs(Requests.set(resource, Scene.MIN_ISR, value)));
+        }
+
+        void switchEligibleLeaders() {
+            boolean isOn = stage.image().isElrEnabled();
+            if (isOn && random.nextInt(4) != 0) return;
+            stage.ask(it -> it.updateFeatures(Requests.eligibleLeaders(!isOn), (short) 0));
+        }
+
+        /// I14: no leader can have committed anything without a replica that is eligible to succeed it.
+        void checkEligibleLeaders(TopicImage topic) {
+            int minimum = new Scene(stage.image(), stage.rules, Stage.random(seed), 1).minIsr(topic.name());
+            for (int i = 0; i < topic.partitionCount(); i++) {
+                PartitionImage now = topic.partition(i);
+                boolean commits = now.hasLeader() && now.isr().size() >= Math.min(minimum, now.replicas().size());
+                Ids haveAll = complete.merge(topic.id() + "-" + i, now.isr(),
+                        (before, isr) -> commits ? isr : before.with(isr));
+                assertEquals(Ids.NONE, now.elr().without(haveAll), () -> "seed " + seed + ", " + now);
+            }
         }
 
         void register() {
@@ -221,7 +252,7 @@ class ControllerSeedsTest {
             var set = new TreeMap<String, String>();
             stage.image().topics().each((name, topic) -> shown.put(name, topic.partitionCount()));
             stage.image().configs().each((resource, config) -> {
-                if (resource.type() == ConfigResource.TOPIC) {
+                if (resource.type() == ConfigResource.TOPIC && config.has("retention.ms")) {
                     set.put(resource.name(), config.get("retention.ms"));
                 }
             });
@@ -239,6 +270,10 @@ class ControllerSeedsTest {
                 MetadataRecord again = MetadataRecord.readFramed(new WireReader(bytes));
                 assertEquals(record, again, "seed " + seed);
                 read.add(again);
+                // A replica can be elected and fenced within one step.
+                if (record instanceof PartitionChangeRecord it && it.isr() != null) {
+                    complete.merge(it.topicId() + "-" + it.partitionId(), Ids.of(it.isr()), Ids::with);
+                }
             }
         }
     }

@@ -61,6 +61,12 @@ final class Requests {
                 List.of(new AlterPartitionReassignmentsRequest.Topic(topic, List.of(partition))));
     }
 
+    static UpdateFeaturesRequest eligibleLeaders(boolean isOn) {
+        int upgrade = 1;
+        int safeDowngrade = 2;
+        return isOn ? feature(Features.ELR, 1, upgrade) : feature(Features.ELR, 0, safeDowngrade);
+    }
+
     static UpdateFeaturesRequest feature(String name, int level, int type) {
         return UpdateFeaturesRequest.DEFAULT.withFeatureUpdates(
                 List.of(UpdateFeaturesRequest.FeatureUpdate.DEFAULT

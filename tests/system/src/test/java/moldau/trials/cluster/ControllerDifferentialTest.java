@@ -571,6 +571,8 @@ class ControllerDifferentialTest {
                             .withFeature(feature)
                             .withMaxVersionLevel((short) level)
                             .withUpgradeType((byte) (types + random.nextInt(4 - types)))));
+            // We differ on purpose: a switch of this feature forgets the eligible replicas of partitions that are led.
+            if (feature.equals(Features.ELR) && keepsEligible(null, Integer.MAX_VALUE)) return;
             both.what = request.toString();
             int from = both.end();
             Object theirs = both.theirs(it -> it.updateFeatures(ApacheController.context(2),

@@ -150,7 +150,10 @@ class PartitionChangeDifferentialTest {
             boolean electsHalfCopy = election == PartitionChange.Election.UNCLEAN
                     && wantedIsr.stream().noneMatch(alive::contains)
                     && wantedReplicas.stream().filter(alive::contains).limit(1).anyMatch(wantedAdding::contains);
-            return droppedAlive || shrinks || lastGoes || electsHalfCopy;
+            // An eligible replica is elected, and commits alone: ours forgets the others.
+            boolean commitsAlone = minIsr == 1 && wantedIsr.isEmpty() && eligible.size() > 1
+                    && eligible.stream().anyMatch(alive::contains);
+            return droppedAlive || shrinks || lastGoes || electsHalfCopy || commitsAlone;
         }
 
         String theirs() {
