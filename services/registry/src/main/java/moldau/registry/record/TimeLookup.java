@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.client.net.StoredBatches;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
@@ -20,8 +20,6 @@ import moldau.wire.batch.Records;
 /// deleted, it answers that there is no record, whatever the later segments hold. So that answer is checked against
 /// the partition's largest timestamp.
 public final class TimeLookup {
-    private static final byte READ_UNCOMMITTED = 0;
-
     private TimeLookup() {}
 
     /// As [#firstOffsets(Admin, Map)], with one time for all partitions.
@@ -43,11 +41,12 @@ public final class TimeLookup {
         if (doubted.isEmpty()) return firsts;
         var reached = new TreeMap<TopicPartition, Long>();
         try {
-            admin.offsetsAtOnce(doubted, READ_UNCOMMITTED).forEach((partition, latest) -> {
+            admin.offsets(doubted).forEach((partition, latest) -> {
                 if (latest.timestampMs() >= timesMs.get(partition)) reached.put(partition, timesMs.get(partition));
             });
-        } catch (Refused | Unreachable _) {
+        } catch (Refused refused) {
             // Not every broker can name the largest timestamp, and then its first answer stands.
+            if (Errors.retriable(refused.code())) throw refused;
         }
         // The record with the largest timestamp may have arrived after the first answer.
         admin.offsets(reached).forEach((partition, first) -> {
@@ -62,7 +61,24 @@ public final class TimeLookup {
     /// @param end an offset up to which the partition is committed
     /// @return the offset of that record, or -1 if there is none
     public static long firstOffsetByReading(Admin admin, TopicPartition partition, long timeMs, long end) {
-        long start = admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+        long start = startOf(admin, partition);
+        while (true) {
+            try {
+                return firstOffsetBetween(admin, partition, timeMs, start, end);
+            } catch (Refused refused) {
+                // Retention may have overtaken the read.
+                long newStart = refused.code() == Errors.OFFSET_OUT_OF_RANGE ? startOf(admin, partition) : start;
+                if (newStart <= start) throw refused;
+                start = newStart;
+            }
+        }
+    }
+
+    private static long startOf(Admin admin, TopicPartition partition) {
+        return admin.offsets(List.of(partition), Admin.EARLIEST).get(partition);
+    }
+
+    private static long firstOffsetBetween(Admin admin, TopicPartition partition, long timeMs, long start, long end) {
         Supplier<Batch> batches = new StoredBatches(admin, partition, Uuid.ZERO).between(start, end);
         try (var records = new Records()) {
             for (Batch batch = batches.get(); batch != null; batch = batches.get()) {

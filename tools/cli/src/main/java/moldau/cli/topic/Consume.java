@@ -131,7 +131,7 @@ public final class Consume {
         } else {
             for (String each : topics) partitions.addAll(admin.partitions(each));
         }
-        Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
+        Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(reading.terminal, admin, partitions, span.from()));
         Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         // A read with an end looks complete, so it resets by itself and says what it has missed.
         boolean hasEnd = span.to() != null || given.has("--exit");
@@ -143,7 +143,7 @@ public final class Consume {
         cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
         try (Consumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
-            Map<TopicPartition, Long> to = to(given, admin, consumer, partitions, span);
+            Map<TopicPartition, Long> to = to(reading.terminal, given, admin, consumer, partitions, span);
             if (to != null && span.to() == null) reading.explainEnds(to, ends);
             if (to != null && span.from() instanceof Span.Point.At(long asked)) {
                 from.forEach((each, first) -> reading.explainDeleted(each, asked, first));
@@ -176,11 +176,11 @@ public final class Consume {
 
     /// Where to stop in each partition; null to go on. Of several partitions some may never reach the end of a range,
     /// so there it is not waited for unless that is asked.
-    private static Map<TopicPartition, Long> to(
-            Arguments given, Admin admin, Consumer consumer, List<TopicPartition> partitions, Span span) {
+    private static Map<TopicPartition, Long> to(Terminal terminal, Arguments given, Admin admin, Consumer consumer,
+            List<TopicPartition> partitions, Span span) {
         if (span.to() == null && !given.has("--exit")) return null;
         Map<TopicPartition, Long> to = span.to() == null
-                ? new TreeMap<>() : Span.offsets(admin, partitions, span.to());
+                ? new TreeMap<>() : Span.offsets(terminal, admin, partitions, span.to());
         if (given.has("--exit") || partitions.size() > 1 && !given.has("--follow")) {
             // The consumer's end: for a reader of committed records it lies before any transaction that is open.
             consumer.endOffsets(partitions).forEach((each, end) -> to.merge(each, end, Math::min));

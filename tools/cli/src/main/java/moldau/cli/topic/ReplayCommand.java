@@ -76,7 +76,7 @@ public final class ReplayCommand {
 
     private static int replay(Terminal terminal, Arguments given, ClusterClients cluster, String topic, Span span) {
         var decoding = new Decoding(terminal, given, cluster, Decoding.Use.SEARCH);
-        ReplayRequest request = request(given, cluster.admin(), topic, span, decoding);
+        ReplayRequest request = request(terminal, given, cluster.admin(), topic, span, decoding);
         try (Consumer source = cluster.consumer(RangeReader.OF_SOURCE);
                 Consumer lookups = cluster.consumer(RangeReader.OF_LOOKUPS);
                 Consumer committed = cluster.consumer(RangeReader.OF_COMMITTED)) {
@@ -97,15 +97,17 @@ public final class ReplayCommand {
         }
     }
 
-    private static ReplayRequest request(Arguments given, Admin admin, String topic, Span span, Decoding decoding) {
+    private static ReplayRequest request(
+            Terminal terminal, Arguments given, Admin admin, String topic, Span span, Decoding decoding) {
         List<TopicPartition> partitions = admin.partitions(topic);
         if (given.has("--partition")) {
             int index = given.integer("--partition", 0, 0);
             if (index >= partitions.size()) throw given.grammar().misused(topic + " has no partition " + index);
             partitions = List.of(partitions.get(index));
         }
-        Map<TopicPartition, Long> from = Span.offsets(admin, partitions, span.from());
-        Map<TopicPartition, Long> before = span.to() == null ? Map.of() : Span.offsets(admin, partitions, span.to());
+        Map<TopicPartition, Long> from = Span.offsets(terminal, admin, partitions, span.from());
+        Map<TopicPartition, Long> before =
+                span.to() == null ? Map.of() : Span.offsets(terminal, admin, partitions, span.to());
         if (span.to() == null && span.from() instanceof Span.Point.At(long offset)) {
             if (partitions.size() > 1) throw given.grammar().misused("-o " + offset + " names one record: add -p");
             from = Map.of(partitions.getFirst(), offset);

@@ -15,6 +15,7 @@ import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -127,7 +128,8 @@ public record Span(Point from, Point to) {
     }
 
     /// The offsets that a point means now.
-    public static Map<TopicPartition, Long> offsets(Admin admin, List<TopicPartition> partitions, Point point) {
+    public static Map<TopicPartition, Long> offsets(
+            Terminal terminal, Admin admin, List<TopicPartition> partitions, Point point) {
         Map<TopicPartition, Long> found = new TreeMap<>();
         switch (point) {
             case Point.At(long offset) -> {
@@ -149,7 +151,7 @@ public record Span(Point from, Point to) {
                 Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
                 Map<TopicPartition, Long> firsts = TimeLookup.firstOffsets(admin, partitions, ms);
                 ends.forEach((each, end) -> {
-                    long first = firsts.containsKey(each) ? firsts.get(each) : readUpTo(admin, each, ms, end);
+                    long first = firsts.containsKey(each) ? firsts.get(each) : readUpTo(terminal, admin, each, ms, end);
                     found.put(each, first < 0 ? end : first);
                 });
             }
@@ -158,8 +160,8 @@ public record Span(Point from, Point to) {
     }
 
     /// Whoever trims a topic may lack the right to read it, and must learn why it is needed here.
-    private static long readUpTo(Admin admin, TopicPartition partition, long timeMs, long end) {
-        try {
+    private static long readUpTo(Terminal terminal, Admin admin, TopicPartition partition, long timeMs, long end) {
+        try (Waiting _ = Waiting.tell(terminal, () -> "reading " + partition + ", whose leader cannot find the time")) {
             return TimeLookup.firstOffsetByReading(admin, partition, timeMs, end);
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw refused;

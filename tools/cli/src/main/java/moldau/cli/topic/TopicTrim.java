@@ -47,7 +47,7 @@ final class TopicTrim {
                 : admin.partitions(name);
         SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
         SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        Map<TopicPartition, Long> before = new TreeMap<>(Span.offsets(admin, partitions, point));
+        Map<TopicPartition, Long> before = new TreeMap<>(Span.offsets(terminal, admin, partitions, point));
         before.replaceAll((each, offset) -> Math.min(offset, ends.get(each)));
         before.entrySet().removeIf(each -> each.getValue() <= starts.get(each.getKey()));
         if (before.isEmpty()) {
