@@ -62,11 +62,14 @@ final class TopicUndeletion {
     private Ids complete(PartitionImage was) {
         Ids present = (was.complete().isEmpty() ? was.lastKnownElr() : was.complete()).where(broker ->
                 scene.isOnline(was, broker) && state(broker) != KeptTopic.Replicas.LOST);
-        Ids certain = present.where(broker ->
-                state(broker) == KeptTopic.Replicas.FLUSHED || image.broker(broker).epoch() <= topic.brokerEpochMax());
+        Ids certain = present.where(this::hasLostNothing);
         if (!certain.isEmpty() || present.isEmpty()) return certain;
         // All of them stopped before they had flushed. As for any partition, the last leader has the best chance.
         return Ids.of(present.has(was.leader()) ? was.leader() : present.get(0));
+    }
+
+    private boolean hasLostNothing(int broker) {
+        return state(broker) == KeptTopic.Replicas.FLUSHED || image.broker(broker).epoch() <= topic.brokerEpochMax();
     }
 
     /// Whether a restarted broker has yet to confirm that it still has its replicas. A disk may have been replaced
@@ -89,10 +92,20 @@ final class TopicUndeletion {
         boolean needsElr = image.isElrEnabled() && isr.size() < Math.min(minIsr, replicas.size());
         // A reassignment that has lost a new replica would end by removing an old one with nothing in its place.
         Ids removing = replicas.hasAll(was.adding()) ? was.removing().where(replicas::has) : Ids.NONE;
-        return new PartitionImage(replicas, replicas.toList().stream().map(was::directory).toList(), isr,
+        var led = new PartitionImage(replicas, replicas.toList().stream().map(was::directory).toList(), isr,
                 removing, was.adding().where(replicas::has),
                 needsElr ? complete.without(isr).sorted() : Ids.NONE, Ids.NONE, leader, PartitionImage.RECOVERED,
                 topic.nextLeaderEpoch(), Math.max(was.partitionEpoch() + 1, topic.nextLeaderEpoch()));
+        boolean isInDoubt = was.complete().isEmpty() || !hasLostNothing(leader);
+        boolean comparesLogs = isInDoubt && image.isElrEnabled() && LogComparison.appliesTo(image, led);
+        return comparesLogs ? awaitingComparison(led) : led;
+    }
+
+    /// The partition as it would be after a crash of all its replicas, so that the most complete log is elected.
+    private static PartitionImage awaitingComparison(PartitionImage led) {
+        return new PartitionImage(led.replicas(), led.directories(), Ids.NONE, led.removing(), led.adding(), Ids.NONE,
+                Ids.of(led.leader()), PartitionImage.NO_LEADER, PartitionImage.RECOVERED, led.leaderEpoch(),
+                led.partitionEpoch());
     }
 
     private Problem unavailable(int index, Ids complete) {

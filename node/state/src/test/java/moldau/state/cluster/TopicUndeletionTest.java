@@ -31,6 +31,7 @@ final class TopicUndeletionTest {
     private final Stage stage = new Stage();
     private TopicImage orders;
     private long lives = 100;
+    private boolean reportsLogs;
 
     @BeforeEach
     void createTopic() {
@@ -61,6 +62,7 @@ final class TopicUndeletionTest {
         var features = new ArrayList<>(request.features());
         var own = new BrokerRegistrationRequest.Feature(BrokerImage.MOLDAU_FEATURE, (short) 0, (short) 1);
         if (isMoldau) features.add(own);
+        if (reportsLogs) features.add(own.withName(Capability.LOG_REPORTS.feature()));
         assertEquals(Errors.NONE, stage.register(request.withFeatures(features)).errorCode());
         stage.heartbeat(stage.beat(broker));
     }
@@ -130,6 +132,32 @@ final class TopicUndeletionTest {
         undelete();
 
         assertEquals(Ids.of(2, 3), stage.partition("orders", 0).isr());
+    }
+
+    @Test
+    void theLongestLogLeadsIfAllBrokersRestartedBeforeTheyHadFlushed() {
+        delete(false);
+        reportsLogs = true;
+        for (int broker = 1; broker <= 3; broker++) restart(broker, true);
+        report(1, KeptReport.DEFAULT.withIsFound(true));
+        assertEquals(Errors.NONE, undelete().errorCode());
+        // A second deletion before the election must not end the doubt.
+        delete(false);
+        assertEquals(Errors.NONE, undelete().errorCode());
+
+        reportLog(1, 26);
+        reportLog(2, 34);
+        reportLog(3, 30);
+
+        assertEquals(2, stage.partition("orders", 0).leader());
+    }
+
+    private void reportLog(int broker, long endOffset) {
+        var log = AssignReplicasToDirsRequest.LogReport.DEFAULT.withTopicId(orders.id())
+                .withLeaderEpoch(stage.partition("orders", 0).leaderEpoch()).withEndOffset(endOffset);
+        var request = AssignReplicasToDirsRequest.DEFAULT.withBrokerId(broker)
+                .withBrokerEpoch(stage.image().broker(broker).epoch()).withLogReports(List.of(log));
+        stage.ask(it -> it.reportLogs(request, stage.nowMs, new LogComparison.Listener() {}));
     }
 
     @Test
