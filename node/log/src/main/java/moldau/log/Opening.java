@@ -399,6 +399,8 @@ final class Opening {
     private boolean rescan(int i) {
         Segment segment = segments.get(i);
         int size = segment.size(bench);
+        // The producers may have been read across a gap, whose batches a flushed snapshot still remembers.
+        if (log.losses().firstGap() != null && snapshots.has(segment.baseOffset)) beginProducers(segment.baseOffset);
         // No flush covers the snapshot of the segment that the recovery begins with, so it is never written here. One
         // that exists is durable, and a tiered log that needs a missing one has a flush write it.
         if (segment.baseOffset != producersAsOf) snapshots.write(disk, segment.baseOffset, producers);

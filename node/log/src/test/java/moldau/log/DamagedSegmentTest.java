@@ -111,6 +111,21 @@ final class DamagedSegmentTest {
     }
 
     @Test
+    void aRecoveryAcrossAGapKeepsTheProducersThatALaterSnapshotRemembers() {
+        log.roll(NOW);
+        Written.append(log, "6");
+        log.roll(NOW);
+        Written.flush(log);
+        // An inherited log may have a snapshot only at its last segment.
+        List.of(segment(0), segment(3), log.snapshots.path(3), log.snapshots.path(6)).forEach(disk::delete);
+
+        log = Written.reopened(disk, SETTINGS, new OpeningHints(false, 7, 0, 7, NOW));
+
+        assertEquals(6, log.losses().missingOffsets());
+        assertEquals(1, log.producerCount());
+    }
+
+    @Test
     void aTruncationDoesNotGuessWhereToCut() {
         zeroHeader(1);
 
