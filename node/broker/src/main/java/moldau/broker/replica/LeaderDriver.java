@@ -63,7 +63,9 @@ public final class LeaderDriver implements WriteGate, Component {
     @Override
     public boolean mayPropose(Partition partition) {
         PartitionImage image = shard.image().partition(partition.topicId(), partition.index());
-        boolean removesThisBroker = image != null && image.removing().has(nodeId)
+        // While new logs are being created, a partition can know of a reassignment that the shard's image lacks.
+        if (image == null || image.partitionEpoch() < partition.leading().replicas().partitionEpoch()) return false;
+        boolean removesThisBroker = image.removing().has(nodeId)
                 && image.mayEndReassignmentWith(Ids.of(partition.leading().proposed().isr()));
         if (!removesThisBroker || job.isPaused()) return true;
         boolean isDrained = authority.mayProposeOwnRemoval(partition, nowMs());

@@ -31,6 +31,11 @@ class PlannedTrialTest {
     }
 
     @Test
+    void aLeaderHandsOverEvenIfItsSuccessorCatchesUpWhileItCreatesOtherLogs() {
+        assertEquals("", PlannedTrial.run(0x700001284L).what());
+    }
+
+    @Test
     void anElectionDoesNotWaitForTheNextHeartbeat() {
         start();
 
