@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import moldau.base.Path;
 import moldau.base.Witness;
 import moldau.base.sim.Chance;
@@ -19,6 +20,7 @@ import moldau.log.Log;
 import moldau.state.Runtime;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Controller;
+import moldau.state.cluster.Features;
 import moldau.state.share.QueueMemory;
 import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartition;
@@ -35,6 +37,9 @@ final class ReplayLedger implements Witness {
     private static final long PAUSE_NANOS_PER_BYTE = 4_000;
     private static final String QUEUE = "a queue";
     private static final Path METADATA = Path.ROOT.child("__cluster_metadata-0");
+    /// With `transaction.version` 0, Kafka's records have no field for the id whose epochs a producer has used up.
+    private static final Pattern LOST_IN_OLD_RECORDS =
+            Pattern.compile("\\.previousProducerId is \\d+, but after a replay -1$");
 
     private final Stage stage;
     private final Cluster cluster;
@@ -44,6 +49,7 @@ final class ReplayLedger implements Witness {
     private final Map<String, Map<Object, Watched>> watched = new TreeMap<>();
     private final Map<LogId, Long> coordinatorEpochs = new HashMap<>();
     private long nextNanos;
+    private boolean hasOldTransactionRecords;
 
     /// What a witness was shown by one life of a node. For a queue, `a` and `b` are its state epoch and leader epoch.
     /// For a catalog, they are its partition of the remote log metadata and the offset up to which that was read.
@@ -71,6 +77,8 @@ final class ReplayLedger implements Witness {
     /// A broker whose metadata is behind may begin to lead after its successor. Queues follow the successor.
     private void watchCoordinator(ObservedCoordinator<?> coordinator, long leaderEpoch) {
         Partition partition = coordinator.partition();
+        ClusterImage image = partition.shard().image();
+        hasOldTransactionRecords |= !image.features().isEmpty() && image.feature(Features.TRANSACTION) == 0;
         var log = new LogId(partition.topicId(), partition.name().partition());
         if (coordinatorEpochs.merge(log, leaderEpoch, Math::max) > leaderEpoch) return;
         watch(partition.name().topic(), partition.name(), coordinator, 0, 0);
@@ -221,6 +229,7 @@ final class ReplayLedger implements Witness {
         if (replayed == null) return;
         stage.reached().saw("a replay of " + kind + " was compared");
         String difference = ReplayComparison.difference(live, replayed);
-        if (difference != null) stage.verdict().broken("I57", kind + ", " + where + ": " + difference);
+        if (difference == null || hasOldTransactionRecords && LOST_IN_OLD_RECORDS.matcher(difference).find()) return;
+        stage.verdict().broken("I57", kind + ", " + where + ": " + difference);
     }
 }
