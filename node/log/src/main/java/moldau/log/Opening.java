@@ -250,7 +250,8 @@ final class Opening {
     /// @return false if the file is missing, empty or no good
     private boolean readEpochs() {
         String text = text(directory.child(Epochs.FILE));
-        boolean good = text != null && !text.isEmpty();
+        // A file that was cut off within its last number would still parse, and give an epoch a wrong start.
+        boolean good = text != null && text.endsWith("\n");
         try {
             epochs.read(good ? text : "");
         } catch (Malformed _) {

@@ -126,6 +126,22 @@ final class DamagedSegmentTest {
     }
 
     @Test
+    void aFileOfEpochsThatIsCutWithinItsLastNumberIsNotBelieved() {
+        log.appendAsFollower(Written.batch(Head.DEFAULT.withBaseOffset(25).withLeaderEpoch(2), "25"), 2, NOW);
+        log.write();
+        log.roll(NOW);
+        int epochBefore = log.epochAt(2);
+        Written.close(log);
+        try (Disk.File file = disk.open(log.directory().child(Epochs.FILE), Disk.Mode.WRITE)) {
+            file.truncate(file.size() - "5\n".length());
+        }
+
+        log = Written.reopened(disk, SETTINGS, new OpeningHints(false, 26, 0, 26, NOW));
+
+        assertEquals(List.of(epochBefore, 2), List.of(log.epochAt(2), log.epochAt(25)));
+    }
+
+    @Test
     void aTruncationDoesNotGuessWhereToCut() {
         zeroHeader(1);
 
