@@ -4,6 +4,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import moldau.client.TopicPartition;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.Capability;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
@@ -37,6 +39,7 @@ final class Budget {
     private final TreeMap<Integer, Integer> underWay = new TreeMap<>();
     /// Of whom something is rotten.
     private int rotten = NOBODY;
+    private boolean haveAllRegistered;
 
     Budget(Stage stage, Cluster cluster, BiFunction<Uuid, TopicPartition, TopicPartition> names) {
         this.stage = stage;
@@ -69,7 +72,16 @@ final class Budget {
     }
 
     boolean comparesLogs() {
-        return !stage.plan().release().isOld() && stage.profile().shape().focus() != Focus.MIGRATING;
+        return !stage.plan().release().isOld() && stage.profile().shape().focus() != Focus.MIGRATING
+                && haveAllRegistered();
+    }
+
+    /// A broker from the cluster's past counts as one of Apache Kafka until it has registered again.
+    private boolean haveAllRegistered() {
+        haveAllRegistered = haveAllRegistered || !stage.plan().hasPast()
+                || cluster.image() instanceof ClusterImage image && cluster.brokers().stream().allMatch(each ->
+                        image.broker(each.id()) instanceof BrokerImage it && it.has(Capability.LOG_REPORTS));
+        return haveAllRegistered;
     }
 
     /// Whether a machine may lose a disk, under fsync too; counts as done if so. One machine may be lost
