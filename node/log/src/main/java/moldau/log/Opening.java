@@ -339,6 +339,7 @@ final class Opening {
         long kept = settings.tiering().isOn() || first <= hints.recoveryPoint() ? first : 0;
         snapshots.truncateTo(disk, Math.max(recoveryPoint, kept));
         beginProducers(segments.get(from).baseOffset);
+        if (needsSnapshotAt(producersAsOf)) snapshotDurably(producersAsOf, producers);
         endOffset = segments.get(from).baseOffset;
         for (int i = from; i < segments.count(); i++) {
             if (!follows(i, i > from)) {
@@ -627,11 +628,19 @@ final class Opening {
 
     /// A recovery begins with the snapshot at a segment's base. An inherited log may have none, and would then be read
     /// from its start, where batches may be lost or compacted away by then.
+    private boolean needsSnapshotAt(long base) {
+        return base > segments.first().baseOffset && !snapshots.has(base) && log.losses().firstGap() == null;
+    }
+
     private void snapshotAtActiveSegment() {
         long base = segments.active().baseOffset;
-        if (segments.count() == 1 || snapshots.has(base) || log.losses().firstGap() != null) return;
+        if (!needsSnapshotAt(base)) return;
         var before = new Producers();
         loadProducers(log, bench, before, base);
+        snapshotDurably(base, before);
+    }
+
+    private void snapshotDurably(long base, Producers before) {
         if (before.sorted().length == 0) return;
         snapshots.write(disk, base, before);
         if (!snapshots.has(base)) return;

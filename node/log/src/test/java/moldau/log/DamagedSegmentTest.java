@@ -142,6 +142,20 @@ final class DamagedSegmentTest {
     }
 
     @Test
+    void aRecoveryWithoutSnapshotsLeavesOneForTheNextRecovery() {
+        log.roll(NOW);
+        Written.append(log, "6");
+        Written.flush(log);
+        List.of(log.snapshots.path(3), log.snapshots.path(6)).forEach(disk::delete);
+        log = Written.reopened(disk, SETTINGS, new OpeningHints(false, 7, 0, 7, NOW));
+        List.of(segment(0), segment(3)).forEach(disk::delete);
+
+        log = Written.reopened(disk, SETTINGS, new OpeningHints(false, 7, 6, 7, NOW));
+
+        assertEquals(1, log.producerCount());
+    }
+
+    @Test
     void aTruncationDoesNotGuessWhereToCut() {
         zeroHeader(1);
 
