@@ -20,6 +20,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.Refusal;
+import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.message.AddPartitionsToTxnRequest;
@@ -130,8 +131,7 @@ public final class Participation {
     /// the end of an event loop iteration.
     void ask(Partition partition, Writer writer, Verdict verdict) {
         boolean known = continues(partition, writer.producerId(), writer.epoch());
-        // A broker that may be fenced verifies whatever the setting says, because the topic may have been deleted.
-        boolean isTrusted = !writer.add() && !patience.isVerifying().getAsBoolean() && isInTouch.getAsBoolean();
+        boolean isTrusted = !writer.add() && !patience.isVerifying().getAsBoolean() && !mayHaveMissedMarkers(partition);
         if (known || isTrusted) {
             verdict.is(Errors.NONE);
             return;
@@ -150,6 +150,12 @@ public final class Participation {
         asked.verdicts.add(verdict);
         pending.add(asked);
         asked.run(() -> sendVerification(asked));
+    }
+
+    /// Without verification, only markers tell a partition that a producer is fenced, and a deleted topic takes none.
+    /// A broker that may be fenced itself cannot tell whether the topic was deleted.
+    private boolean mayHaveMissedMarkers(Partition partition) {
+        return !isInTouch.getAsBoolean() || KeptTopics.hasOutcomes(shard.image(), partition.topicId());
     }
 
     /// Notes a producer's transaction marker, so that writes of that transaction which still wait here are rejected.

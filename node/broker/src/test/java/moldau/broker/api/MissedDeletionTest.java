@@ -28,6 +28,7 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.record.ConfigRecord;
+import moldau.wire.record.PartitionChangeRecord;
 import moldau.wire.record.PartitionRecord;
 import moldau.wire.record.RemoveTopicRecord;
 import moldau.wire.record.TopicRecord;
@@ -148,11 +149,29 @@ class MissedDeletionTest {
         broker.metadata.apply(PartitionRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(index)
                 .withReplicas(List.of(SELF)).withIsr(List.of(SELF)).withLeader(SELF).withLeaderEpoch(1)
                 .withPartitionEpoch(1).withDirectories(List.of(new Uuid(1, 1))));
+        storeOutcome();
+
+        assertRefusedOnceTheCoordinatorKnows();
+    }
+
+    @Test
+    void aTopicThatHasMissedAMarkerVerifiesWhateverTheSettingSays() {
+        isVerifying = false;
+        storeOutcome();
+        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(index).withLeader(SELF));
+        broker.publish();
+        broker.universe.run(SECOND);
+        var unknown = new Participation.Writer("other", PRODUCER + 1, (short) 0, false);
+
+        run(ofLeader, () -> participation.ask(partition, unknown, verdicts::add));
+
+        assertEquals(List.of(Errors.INVALID_PRODUCER_ID_MAPPING), verdicts);
+    }
+
+    private void storeOutcome() {
         broker.metadata.apply(ConfigRecord.DEFAULT.withResourceType(ConfigResource.BROKER)
                 .withResourceName(KeptTopics.RESOURCE.name()).withName("outcome/" + TOPIC + "/" + PRODUCER + "/1")
                 .withValue(Long.MAX_VALUE + " 0 true"));
-
-        assertRefusedOnceTheCoordinatorKnows();
     }
 
     private void assertRefusedOnceTheCoordinatorKnows() {
