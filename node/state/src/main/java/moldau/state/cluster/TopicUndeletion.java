@@ -39,11 +39,15 @@ final class TopicUndeletion {
         List<PartitionImage> partitions = KeptTopics.partitions(image, topic);
         for (int i = 0; i < partitions.size(); i++) {
             PartitionImage was = partitions.get(i);
-            boolean isLeftToOthers = survivesOnlyOnOtherReplicas(was, minIsr);
-            Ids holders = isLeftToOthers ? present(was, was.replicas()) : complete(was);
-            Problem problem = isLeftToOthers ? checkAllRun(i, holders) : checkOneRuns(i, holders);
-            if (!problem.isNone()) return problem;
-            records.add(PartitionRecords.record(topic.id(), i, revived(was, holders, minIsr), image.metadataVersion()));
+            Ids complete = complete(was);
+            if (complete.where(image::isActive).isEmpty()) return unavailable(i, complete);
+            Ids silent = complete.where(this::awaitsConfirmationFrom);
+            if (!silent.isEmpty()) {
+                return new Problem(Errors.REPLICA_NOT_AVAILABLE, "Broker " + silent.get(0)
+                        + " has restarted and is still looking for its replicas. Try again.");
+            }
+            records.add(PartitionRecords.record(topic.id(), i, revived(was, complete, minIsr),
+                    image.metadataVersion()));
         }
         List<Integer> lagging = deletions.lagging(image, topic);
         if (!lagging.isEmpty()) {
@@ -56,32 +60,12 @@ final class TopicUndeletion {
 
     /// The replicas that have every committed record.
     private Ids complete(PartitionImage was) {
-        Ids present = present(was, lastKnownComplete(was));
+        Ids present = (was.complete().isEmpty() ? was.lastKnownElr() : was.complete()).where(broker ->
+                scene.isOnline(was, broker) && state(broker) != KeptTopic.Replicas.LOST);
         Ids certain = present.where(this::hasLostNothing);
         if (!certain.isEmpty() || present.isEmpty()) return certain;
         // All of them stopped before they had flushed. As for any partition, the last leader has the best chance.
         return Ids.of(present.has(was.leader()) ? was.leader() : present.get(0));
-    }
-
-    private static Ids lastKnownComplete(PartitionImage was) {
-        return was.complete().isEmpty() ? was.lastKnownElr() : was.complete();
-    }
-
-    private Ids present(PartitionImage was, Ids among) {
-        return among.where(broker -> scene.isOnline(was, broker) && state(broker) != KeptTopic.Replicas.LOST);
-    }
-
-    /// Whether the complete replicas are lost for good, but `min.insync.replicas` promises a further copy of each
-    /// committed record, which a comparison of the logs finds.
-    private boolean survivesOnlyOnOtherReplicas(PartitionImage was, int minIsr) {
-        boolean areLost = lastKnownComplete(was).where(broker -> state(broker) != KeptTopic.Replicas.LOST).isEmpty();
-        Ids others = present(was, was.replicas());
-        int copies = Math.min(minIsr, was.replicas().without(was.adding()).size());
-        return areLost && was.replicas().size() - others.size() < copies && comparesLogs(was);
-    }
-
-    private boolean comparesLogs(PartitionImage partition) {
-        return image.isElrEnabled() && LogComparison.appliesTo(image, partition);
     }
 
     private boolean hasLostNothing(int broker) {
@@ -99,9 +83,9 @@ final class TopicUndeletion {
         return KeptTopics.replicas(image, topic.id(), broker);
     }
 
-    private PartitionImage revived(PartitionImage was, Ids holders, int minIsr) {
+    private PartitionImage revived(PartitionImage was, Ids complete, int minIsr) {
         Ids replicas = was.replicas().where(broker -> image.broker(broker) != null);
-        Ids running = holders.where(image::isActive);
+        Ids running = complete.where(image::isActive);
         Ids isr = running.where(was.isr()::has);
         if (isr.isEmpty()) isr = Ids.of(running.get(0));
         int leader = isr.has(was.leader()) ? was.leader() : isr.get(0);
@@ -110,10 +94,11 @@ final class TopicUndeletion {
         Ids removing = replicas.hasAll(was.adding()) ? was.removing().where(replicas::has) : Ids.NONE;
         var led = new PartitionImage(replicas, replicas.toList().stream().map(was::directory).toList(), isr,
                 removing, was.adding().where(replicas::has),
-                needsElr ? holders.without(isr).sorted() : Ids.NONE, Ids.NONE, leader, PartitionImage.RECOVERED,
+                needsElr ? complete.without(isr).sorted() : Ids.NONE, Ids.NONE, leader, PartitionImage.RECOVERED,
                 topic.nextLeaderEpoch(), Math.max(was.partitionEpoch() + 1, topic.nextLeaderEpoch()));
-        boolean isInDoubt = !was.complete().has(leader) || !hasLostNothing(leader);
-        return isInDoubt && comparesLogs(led) ? awaitingComparison(led) : led;
+        boolean isInDoubt = was.complete().isEmpty() || !hasLostNothing(leader);
+        boolean comparesLogs = isInDoubt && image.isElrEnabled() && LogComparison.appliesTo(image, led);
+        return comparesLogs ? awaitingComparison(led) : led;
     }
 
     /// The partition as it would be after a crash of all its replicas, so that the most complete log is elected.
@@ -121,20 +106,6 @@ final class TopicUndeletion {
         return new PartitionImage(led.replicas(), led.directories(), Ids.NONE, led.removing(), led.adding(), Ids.NONE,
                 Ids.of(led.leader()), PartitionImage.NO_LEADER, PartitionImage.RECOVERED, led.leaderEpoch(),
                 led.partitionEpoch());
-    }
-
-    private Problem checkOneRuns(int index, Ids complete) {
-        if (complete.where(image::isActive).isEmpty()) return unavailable(index, complete);
-        Ids silent = complete.where(this::awaitsConfirmationFrom);
-        return silent.isEmpty() ? Problem.NONE : new Problem(Errors.REPLICA_NOT_AVAILABLE, "Broker " + silent.get(0)
-                + " has restarted and is still looking for its replicas. Try again.");
-    }
-
-    private Problem checkAllRun(int index, Ids remaining) {
-        Ids down = remaining.where(broker -> !image.isActive(broker));
-        return down.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_REPLICA_ASSIGNMENT, "The in-sync replicas of "
-                + topic.name() + "-" + index + " are lost, and its newest records may be on brokers " + down
-                + ", which are not running. Start them and try again.");
     }
 
     private Problem unavailable(int index, Ids complete) {

@@ -152,45 +152,6 @@ final class TopicUndeletionTest {
         assertEquals(2, stage.partition("orders", 0).leader());
     }
 
-    @Test
-    void theLongestOtherLogLeadsIfTheOnlyCompleteReplicaIsLost() {
-        loseTheOnlyCompleteReplica(2);
-        stop(3);
-        assertTrue(undelete().errorMessage().contains("may be on brokers [3]"));
-        confirm(3);
-        assertEquals(Errors.NONE, undelete().errorCode());
-
-        reportLog(1, 0);
-        reportLog(2, 30);
-        reportLog(3, 34);
-
-        assertEquals(3, stage.partition("orders", 0).leader());
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void anUndeleteIsRefusedIfAsManyReplicasAreLostAsEachRecordHad(int minIsr) {
-        loseTheOnlyCompleteReplica(minIsr);
-        report(minIsr, KeptReport.DEFAULT.withIsLost(true));
-
-        assertEquals("No broker has a complete replica of orders-0 any more.", undelete().errorMessage());
-    }
-
-    private void loseTheOnlyCompleteReplica(int minIsr) {
-        delete(true);
-        reportsLogs = true;
-        for (int broker = 1; broker <= 3; broker++) restart(broker, true);
-        stage.create(Stage.topic("orders", new int[] {1, 2, 3})
-                .withConfigs(List.of(new CreateTopicsRequest.Config(Scene.MIN_ISR, "" + minIsr))));
-        orders = stage.image().topic("orders");
-        restart(2, true);
-        restart(3, true);
-        assertEquals(Ids.of(1), stage.partition("orders", 0).complete());
-        delete(false);
-        restart(1, true);
-        report(1, KeptReport.DEFAULT.withIsLost(true));
-    }
-
     private void reportLog(int broker, long endOffset) {
         var log = AssignReplicasToDirsRequest.LogReport.DEFAULT.withTopicId(orders.id())
                 .withLeaderEpoch(stage.partition("orders", 0).leaderEpoch()).withEndOffset(endOffset);
