@@ -33,7 +33,7 @@ import moldau.wire.mirror.TopicMirror;
 
 /// Makes one shard hold what the image says: opens logs, leads, stops leading, deletes. Changes are
 /// carried out one after the other; an image is shown to clients when all it promises is ready, but
-/// for logs found at a start that take long to open: those follow ([PendingLogs]).
+/// for logs found at a start that take long to open, and new ones on a full disk: those follow ([PendingLogs]).
 public final class AssignedPartitions {
     /// In place of an offset, for a truncation that leaves nothing.
     public static final long WHOLE_LOG = -1;
@@ -78,10 +78,20 @@ public final class AssignedPartitions {
         void start(List<LogOpener.Wanted> made, List<LogOpener.Wanted> found) {
             making = made.size();
             opening = found.size();
-            openings.open(made, (wanted, opened) -> {
-                making--;
-                arrived(wanted, opened);
-                check();
+            openings.open(made, new LogOpener.Outcome() {
+                @Override
+                public void opened(LogOpener.Wanted wanted, LogOpener.Opened opened) {
+                    making--;
+                    arrived(wanted, opened);
+                    check();
+                }
+
+                /// Other partitions need the later changes, and one of those may free the disk.
+                @Override
+                public void waitsForRoom() {
+                    making = 0;
+                    check();
+                }
             });
             openings.open(found, (wanted, opened) -> {
                 opening--;

@@ -64,6 +64,9 @@ public final class LogOpener {
     interface Outcome {
         /// @param opened null if its directory failed, or its topic was deleted meanwhile
         void opened(Wanted wanted, Opened opened);
+
+        /// A disk is full, so some outcomes may take any time.
+        default void waitsForRoom() {}
     }
 
     /// Hears of directories that cannot be used any more.
@@ -141,6 +144,7 @@ public final class LogOpener {
             again(shard, lane, noRoom, FULL_AGAIN_NANOS, outcome);
             for (Opened each : opened) outcome.opened(each.wanted(), each);
             for (Wanted each : failed) outcome.opened(each, null);
+            if (!noRoom.isEmpty()) outcome.waitsForRoom();
             if (failure != null) throw failure;
         });
     }

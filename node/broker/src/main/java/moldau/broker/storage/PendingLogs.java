@@ -46,9 +46,17 @@ final class PendingLogs {
 
     /// Opens or makes what is wanted. When `outcome` hears of one it is not [#has] any more.
     void open(List<LogOpener.Wanted> wanted, LogOpener.Outcome outcome) {
-        LogOpener.Outcome mine = (each, opened) -> {
-            pending.remove(each.name());
-            outcome.opened(each, opened);
+        var mine = new LogOpener.Outcome() {
+            @Override
+            public void opened(LogOpener.Wanted each, LogOpener.Opened opened) {
+                pending.remove(each.name());
+                outcome.opened(each, opened);
+            }
+
+            @Override
+            public void waitsForRoom() {
+                outcome.waitsForRoom();
+            }
         };
         for (LogOpener.Wanted each : wanted) pending.put(each.name(), new Pending(each, mine));
         opener.open(shard, wanted, mine);

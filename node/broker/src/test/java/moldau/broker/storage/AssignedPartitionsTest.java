@@ -94,6 +94,27 @@ class AssignedPartitionsTest {
         }
     }
 
+    /// Later changes elect leaders, shrink ISRs, and lower the retention that frees the disk.
+    @Test
+    void aLogWithoutRoomHoldsBackNoLaterChange() {
+        var broker = new TwoLoops(1, Weather.CALM);
+        Uuid topic = new Uuid(9, 5);
+        broker.host.disk(TwoLoops.DIR).ills().sizeBytes(0);
+        broker.metadata.apply(new TopicRecord("new", topic));
+        for (int i = 0; i < 2; i++) broker.partition(topic, i);
+        broker.publish();
+
+        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(0).withLeader(-1));
+        broker.publish();
+        broker.universe.run(SECOND);
+
+        assertFalse(broker.shard(0).partition(TOPIC, 0).isLeader());
+        assertNull(broker.shards.of(topic, 0).held(topic, 0));
+        broker.host.disk(TwoLoops.DIR).ills().heal();
+        broker.universe.run(10 * SECOND);
+        assertTrue(broker.shards.of(topic, 0).partition(topic, 0).isLeader());
+    }
+
     /// Drawn shapes, seed 0x112a8f8.
     @Test
     void nothingInAFailedDirectoryIsLedAgainBeforeTheControllerHasHeardOfIt() {
