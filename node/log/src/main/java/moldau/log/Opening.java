@@ -108,10 +108,13 @@ final class Opening {
         findSegments();
         snapshots.dropBefore(disk, segments.first().baseOffset);
         // Without them a recovery has to find the epochs of all batches, wherever it could begin.
-        recoveryPoint = readEpochs() ? Math.max(0, hints.recoveryPoint()) : 0;
+        boolean hasEpochs = readEpochs();
+        recoveryPoint = hasEpochs ? Math.max(0, hints.recoveryPoint()) : 0;
         if (settings.isOrWasMirrored()) assumeLowestStart();
         findGaps();
-        boolean clean = hints.clean() && endsWell();
+        // An empty last segment cannot show whether the batches before it have epochs.
+        boolean mayLackEpochs = !hasEpochs && segments.count() > 1 && segments.active().size(bench) == 0;
+        boolean clean = hints.clean() && !mayLackEpochs && endsWell();
         if (!clean) recover();
         long storedStart = TierStartFile.read(disk, directory, names);
         long deletedBefore = TierStartFile.deletedBefore(

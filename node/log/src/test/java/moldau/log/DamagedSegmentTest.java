@@ -16,6 +16,8 @@ import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.function.Executable;
 
 /// Recovery, replication and uploads meet damage in a flushed log of two segments, each with three batches of one size.
@@ -125,8 +127,9 @@ final class DamagedSegmentTest {
         assertEquals(1, log.producerCount());
     }
 
-    @Test
-    void aFileOfEpochsThatIsCutWithinItsLastNumberIsNotBelieved() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFileOfEpochsThatIsCutWithinItsLastNumberIsNotBelieved(boolean wasStopClean) {
         log.appendAsFollower(Written.batch(Head.DEFAULT.withBaseOffset(25).withLeaderEpoch(2), "25"), 2, NOW);
         log.write();
         log.roll(NOW);
@@ -136,7 +139,7 @@ final class DamagedSegmentTest {
             file.truncate(file.size() - "5\n".length());
         }
 
-        log = Written.reopened(disk, SETTINGS, new OpeningHints(false, 26, 0, 26, NOW));
+        log = Written.reopened(disk, SETTINGS, new OpeningHints(wasStopClean, 26, 0, 26, NOW));
 
         assertEquals(List.of(epochBefore, 2), List.of(log.epochAt(2), log.epochAt(25)));
     }
