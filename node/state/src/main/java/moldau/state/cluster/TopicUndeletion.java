@@ -98,13 +98,16 @@ final class TopicUndeletion {
                 topic.nextLeaderEpoch(), Math.max(was.partitionEpoch() + 1, topic.nextLeaderEpoch()));
         boolean isInDoubt = was.complete().isEmpty() || !hasLostNothing(leader);
         boolean comparesLogs = isInDoubt && image.isElrEnabled() && LogComparison.appliesTo(image, led);
-        return comparesLogs ? awaitingComparison(led) : led;
+        // The comparison takes the last leader's records as confirmed, which those of an eligible replica are not.
+        // With a minimum of one there is no such replica, and a last leader without its disk would block the election.
+        int lastLeader = minIsr > 1 && replicas.has(was.leader()) ? was.leader() : leader;
+        return comparesLogs ? awaitingComparison(led, lastLeader) : led;
     }
 
     /// The partition as it would be after a crash of all its replicas, so that the most complete log is elected.
-    private static PartitionImage awaitingComparison(PartitionImage led) {
+    private static PartitionImage awaitingComparison(PartitionImage led, int lastLeader) {
         return new PartitionImage(led.replicas(), led.directories(), Ids.NONE, led.removing(), led.adding(), Ids.NONE,
-                Ids.of(led.leader()), PartitionImage.NO_LEADER, PartitionImage.RECOVERED, led.leaderEpoch(),
+                Ids.of(lastLeader), PartitionImage.NO_LEADER, PartitionImage.RECOVERED, led.leaderEpoch(),
                 led.partitionEpoch());
     }
 

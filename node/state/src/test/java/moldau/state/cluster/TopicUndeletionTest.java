@@ -152,6 +152,28 @@ final class TopicUndeletionTest {
         assertEquals(2, stage.partition("orders", 0).leader());
     }
 
+    /// The comparison takes the last leader's records as confirmed, so no other replica may stand in for it.
+    @Test
+    void aLastLeaderThatHasLostItsReplicaStillCountsAsTheLastLeader() {
+        delete(true);
+        stage.create(Stage.topic("orders", new int[] {1, 2, 3})
+                .withConfigs(List.of(new CreateTopicsRequest.Config(Scene.MIN_ISR, "2"))));
+        orders = stage.image().topic("orders");
+        delete(false);
+        reportsLogs = true;
+        for (int broker = 1; broker <= 3; broker++) restart(broker, true);
+        report(1, KeptReport.DEFAULT.withIsLost(true));
+        report(2, KeptReport.DEFAULT.withIsFound(true));
+
+        assertEquals(Errors.NONE, undelete().errorCode());
+
+        assertEquals(Ids.of(1), stage.partition("orders", 0).lastKnownElr());
+        reportLog(1, 0);
+        reportLog(2, 12);
+        reportLog(3, 50);
+        assertEquals(3, stage.partition("orders", 0).leader());
+    }
+
     private void reportLog(int broker, long endOffset) {
         var log = AssignReplicasToDirsRequest.LogReport.DEFAULT.withTopicId(orders.id())
                 .withLeaderEpoch(stage.partition("orders", 0).leaderEpoch()).withEndOffset(endOffset);

@@ -78,6 +78,11 @@ final class TopicUndelete {
         terminal.out().println("undeleted " + name + ", which was deleted "
                 + span(System.currentTimeMillis() - chosen.deletedMs()) + " ago");
         if (kept.size() > 1) terminal.err().println("note: older topics of this name are kept too; choose with --id");
+        if (cluster.admin().topic(name) instanceof MetadataResponse.Topic back
+                && back.partitions().stream().anyMatch(each -> each.leaderId() < 0)) {
+            terminal.err().println("note: some partitions have no leader yet; start all their brokers, so that the most"
+                    + " complete log is elected (`moldau topic describe " + name + "` lists them)");
+        }
     }
 
     /// The deleted topics of a name, the oldest deletion first.
