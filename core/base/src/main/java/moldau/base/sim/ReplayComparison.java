@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import moldau.base.NotReplayed;
 import moldau.base.Replayed;
 
@@ -27,6 +28,7 @@ public final class ReplayComparison {
     };
 
     private final Map<Object, Object> visited = new IdentityHashMap<>();
+    private final Predicate<String> isExpected;
 
     /// @param exemption null if it is always compared
     private record Property(String name, Getter getter, NotReplayed exemption) {}
@@ -35,11 +37,18 @@ public final class ReplayComparison {
         Object get(Object owner) throws ReflectiveOperationException;
     }
 
-    private ReplayComparison() {}
+    private ReplayComparison(Predicate<String> isExpected) {
+        this.isExpected = isExpected;
+    }
 
     /// Returns the path to the first difference and both values, or null if there is none.
     public static String difference(Object live, Object replayed) {
-        String found = new ReplayComparison().compare(live, replayed);
+        return difference(live, replayed, _ -> false);
+    }
+
+    /// @param isExpected whether to go on past a difference, whose text begins with the name of its field
+    public static String difference(Object live, Object replayed, Predicate<String> isExpected) {
+        String found = new ReplayComparison(isExpected).compare(live, replayed);
         return found == null ? null : live.getClass().getSimpleName() + found;
     }
 
@@ -85,7 +94,7 @@ public final class ReplayComparison {
             for (Property each : PROPERTIES.get(live.getClass())) {
                 if (applies(each.exemption, live)) continue;
                 String found = compare(each.getter.get(live), each.getter.get(replayed));
-                if (found != null) return "." + each.name + found;
+                if (found != null && !isExpected.test(each.name + found)) return "." + each.name + found;
             }
             return null;
         } catch (ReflectiveOperationException e) {

@@ -38,6 +38,16 @@ class ReplayComparisonTest {
     }
 
     @Test
+    void anExpectedDifferenceHidesNoOther() {
+        live.ms = 1_000;
+        live.text = "a";
+        replayed.text = "b";
+
+        assertEquals("Sample.text is a, but after a replay b",
+                ReplayComparison.difference(live, replayed, each -> each.startsWith("seconds()")));
+    }
+
+    @Test
     void namesThePathToADifference() {
         live.members.put("a", List.of(new byte[] {1}, new byte[] {2}));
         assertEquals("Sample.members.keys is [a], but after a replay []", difference());

@@ -39,7 +39,7 @@ final class ReplayLedger implements Witness {
     private static final Path METADATA = Path.ROOT.child("__cluster_metadata-0");
     /// With `transaction.version` 0, Kafka's records have no field for the id whose epochs a producer has used up.
     private static final Pattern LOST_IN_OLD_RECORDS =
-            Pattern.compile("\\.previousProducerId is \\d+, but after a replay -1$");
+            Pattern.compile("previousProducerId is \\d+, but after a replay -1");
 
     private final Stage stage;
     private final Cluster cluster;
@@ -228,8 +228,8 @@ final class ReplayLedger implements Witness {
     private void compare(String kind, Object where, Object live, Object replayed) {
         if (replayed == null) return;
         stage.reached().saw("a replay of " + kind + " was compared");
-        String difference = ReplayComparison.difference(live, replayed);
-        if (difference == null || hasOldTransactionRecords && LOST_IN_OLD_RECORDS.matcher(difference).find()) return;
-        stage.verdict().broken("I57", kind + ", " + where + ": " + difference);
+        String difference = ReplayComparison.difference(live, replayed,
+                each -> hasOldTransactionRecords && LOST_IN_OLD_RECORDS.matcher(each).matches());
+        if (difference != null) stage.verdict().broken("I57", kind + ", " + where + ": " + difference);
     }
 }
