@@ -12,6 +12,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
+import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
 import moldau.wire.message.CreateTopicsRequest;
@@ -62,12 +63,13 @@ final class Undeleter {
         return true;
     }
 
-    /// An undelete is refused if a partition has no log on any broker, because nobody can tell whether the log had
-    /// records. A log that is not yet created, or that a power failure of all its brokers takes away, is such a case.
+    /// An undelete is refused if no complete replica has a log, because nobody can tell which records that log had.
+    /// The log may be not yet created, gone with its disk, or taken away by a power failure of all its brokers.
     private boolean hasLastingLog(TopicImage topic, int index) {
         var partition = new TopicPartition(topic.name(), index);
         boolean mayAllLosePower = stage.profile().storage().fsync();
-        return topic.partition(index).replicas().toList().stream().map(cluster::machine).anyMatch(machine ->
+        PartitionImage state = topic.partition(index);
+        return state.complete().with(state.lastKnownElr()).toList().stream().map(cluster::machine).anyMatch(machine ->
                 machine.look(() -> {
                     Machine.Home home = machine.home(partition, topic.id());
                     Path file = home.directory().child("partition.metadata");
