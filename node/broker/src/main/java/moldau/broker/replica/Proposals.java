@@ -147,9 +147,12 @@ public final class Proposals implements Shard.Joins, Component {
     }
 
     /// Whether the broker serves, and it is its present life that fetched (I22, KIP-903).
+    ///
+    /// Apache Kafka names no epoch under an old `metadata.version`. Moldau names none only before it has registered,
+    /// and such a fetch may have outlasted the process that sent it.
     private boolean isEligible(int broker, long epoch) {
         BrokerImage image = shard.image().broker(broker);
-        return image != null && image.isActive() && (epoch < 0 || epoch == image.epoch());
+        return image != null && image.isActive() && (epoch < 0 ? !image.isMoldau() : epoch == image.epoch());
     }
 
     private void leaveBehind() {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import moldau.base.Path;
 import moldau.log.SmallFile;
 import moldau.state.cluster.ConfigResource;
+import moldau.wire.message.FetchRequest;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,25 @@ class FreshCopyTest extends ReplicasFixture {
             universe.run(3 * SECOND);
         }
         return written;
+    }
+
+    /// The process that sent the fetch may have ended, and its successor may have discarded the log (I22).
+    @Test
+    void aLateFetchFromBeforeARegistrationBringsNobodyIntoTheIsr() {
+        create();
+        List<String> all = write(0, 5);
+        stop(3);
+        universe.fabric().cutBothWays(host(1), host(3));
+        start(3);
+        universe.run(SECOND);
+        var row = FetchRequest.Partition.DEFAULT.withFetchOffset(all.size()).withPartitionMaxBytes(1 << 20);
+
+        ask(1, FetchRequest.DEFAULT.withReplicaId(3)
+                .withTopics(List.of(new FetchRequest.Topic(TOPIC, topicId(), List.of(row)))));
+
+        assertFalse(universe.runUntil(() -> partition().isr().has(3), SECOND));
+        universe.fabric().healAll();
+        assertAllServe(all);
     }
 
     @Test
