@@ -133,13 +133,23 @@ final class RunCache {
             tier.reads.decrementAndGet();
             return false;
         }
+        List<Runnable> downloads;
+        int bytes;
+        Loop owner;
+        try {
+            all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
+            int blocksAhead = runs.size.isFull() ? pace.blocksAhead() : 0;
+            downloads = tier.reader.readAhead(map, offset, log.startOffset(), blocksAhead, nowMs());
+            bytes = runs.size.bytesFor(fetchBytes);
+            owner = all.shard.loop();
+        } catch (RuntimeException | Error bug) {
+            // No download will end and give these back.
+            tier.reads.decrementAndGet();
+            room.add(loop, -tier.runBytes);
+            throw bug;
+        }
         runs.loading.add(offset);
-        all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
-        int blocksAhead = runs.size.isFull() ? pace.blocksAhead() : 0;
-        List<Runnable> downloads = tier.reader.readAhead(map, offset, log.startOffset(), blocksAhead, nowMs());
-        int bytes = runs.size.bytesFor(fetchBytes);
         var run = new RemoteRun[1];
-        Loop owner = all.shard.loop();
         tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, bytes, aborts), owner, failure -> {
             tier.reads.decrementAndGet();
             runs.loading.remove(offset);
