@@ -388,8 +388,7 @@
               <arg>-J-Xms512m</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
-              <!-- We use the members that are deprecated for other programs. DeprecatedCallsTest finds all other calls. -->
-              <arg>-Xlint:all,-deprecation,-serial,-processing,-options,-this-escape,-cast,-restricted,-overloads</arg>
+              <arg>-Xlint:all,-serial,-processing,-options,-this-escape,-cast,-restricted,-overloads</arg>
             </compilerArgs>
           </configuration>
           <executions>

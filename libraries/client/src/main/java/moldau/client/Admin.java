@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
+import moldau.base.Internal;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.AdminSettings;
@@ -65,8 +66,8 @@ public final class Admin implements AutoCloseable {
     private final Links links;
     private final ClosingStep closing = new ClosingStep();
 
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Admin(Links links) {
         this.links = links;
     }
@@ -82,8 +83,8 @@ public final class Admin implements AutoCloseable {
 
     /// As [#open(Map)]. A client of brokers runs in `lent` unless that is null.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public static Admin open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(AdminSettings.TABLE, settings).orThrow();
         IgnoredClientSettings.warn(IgnoredClientSettings.ADMIN, checked);
@@ -104,8 +105,8 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the client's connections, for requests that have no method here.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Links links() {
         return links;
     }
@@ -123,8 +124,8 @@ public final class Admin implements AutoCloseable {
 
     /// Creates a topic, and returns its id, size and settings.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public CreateTopicsResponse.Topic createTopic(NewTopic topic, boolean validateOnly) {
         var configs = new ArrayList<CreateTopicsRequest.Config>();
         topic.configs().forEach((key, value) -> configs.add(new CreateTopicsRequest.Config(key, value)));
@@ -137,8 +138,8 @@ public final class Admin implements AutoCloseable {
 
     /// Creates a topic with all the options of the protocol, such as replica assignments.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public CreateTopicsResponse.Topic createTopic(CreateTopicsRequest.Topic topic, boolean validateOnly) {
         var request = CreateTopicsRequest.DEFAULT
                 .withTopics(List.of(topic))
@@ -183,8 +184,8 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the partitions and leaders of all topics, including internal ones, sorted by name.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<MetadataResponse.Topic> topics() {
         var topics = new ArrayList<>(links.metadata(null, false).topics());
         topics.sort((one, two) -> one.name().compareTo(two.name()));
@@ -193,8 +194,8 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the partitions and leaders of a topic, or null if it does not exist.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public MetadataResponse.Topic topic(String name) {
         var topic = links.metadata(List.of(name), false).topics().getFirst();
         if (topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) return null;
@@ -205,14 +206,14 @@ public final class Admin implements AutoCloseable {
     /// Describes topics in detail, including their eligible leader replicas (KIP-966).
     ///
     /// @param names null for all topics
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<DescribeTopicPartitionsResponse.Topic> describeTopics(List<String> names) {
         return TopicDetails.of(links, names);
     }
 
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public DescribeClusterResponse describeCluster() {
         return describeCluster(false);
     }
@@ -220,8 +221,8 @@ public final class Admin implements AutoCloseable {
     /// Describes the brokers, or the controllers if the client is connected to those.
     ///
     /// @param withFenced true to include fenced brokers (KIP-1073)
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public DescribeClusterResponse describeCluster(boolean withFenced) {
         return describeCluster(withFenced, false);
     }
@@ -229,8 +230,8 @@ public final class Admin implements AutoCloseable {
     /// Describes the brokers, or the controllers if the client is connected to those.
     ///
     /// @param withOperations true to include the caller's permissions on the cluster
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public DescribeClusterResponse describeCluster(boolean withFenced, boolean withOperations) {
         var request = DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(withFenced)
                 .withIncludeClusterAuthorizedOperations(withOperations)
@@ -242,8 +243,8 @@ public final class Admin implements AutoCloseable {
 
     /// Describes the brokers with the fenced ones, except before Apache Kafka 4.0, which cannot list those.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public DescribeClusterResponse registeredBrokers() {
         try {
             return describeCluster(true);
@@ -256,8 +257,8 @@ public final class Admin implements AutoCloseable {
     /// Returns the settings of a resource. A broker's settings come from that broker.
     ///
     /// @param keys null for all settings
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<DescribeConfigsResponse.Config> configs(byte type, String name, List<String> keys) {
         var request = DescribeConfigsRequest.DEFAULT
                 .withResources(List.of(new DescribeConfigsRequest.Resource(type, name, keys)))
@@ -275,8 +276,8 @@ public final class Admin implements AutoCloseable {
     /// Returns the settings of several resources of one type, by name. The type must be one that every broker can
     /// describe. Resources that cannot be described are left out.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Map<String, List<DescribeConfigsResponse.Config>> configs(byte type, List<String> names) {
         return configs(type, names, null);
     }
@@ -284,8 +285,8 @@ public final class Admin implements AutoCloseable {
     /// Returns some settings of several resources of one type, by name.
     ///
     /// @param keys null for all settings
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Map<String, List<DescribeConfigsResponse.Config>> configs(
             byte type, List<String> names, List<String> keys) {
         var resources = new ArrayList<DescribeConfigsRequest.Resource>();
@@ -472,8 +473,8 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param before the first offset to keep, or -1 to delete everything below the high watermark
     /// @return the new start offset or the error of each partition
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public SortedMap<TopicPartition, DeleteRecordsResponse.Partition> deleteRecords(Map<TopicPartition, Long> before) {
         var found = new TreeMap<TopicPartition, DeleteRecordsResponse.Partition>();
         byLeader(before.keySet()).forEach((leader, partitions) -> {
@@ -520,16 +521,16 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the cluster's finalized features, and the features that a broker supports (KIP-584).
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public ApiVersionsResponse features() {
         return checked(links.askAny(Link.HELLO, ApiVersionsResponse.class));
     }
 
     /// Returns the features as one node reports them.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public ApiVersionsResponse features(int node) {
         return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), Link.HELLO)));
     }
@@ -541,8 +542,8 @@ public final class Admin implements AutoCloseable {
 
     /// Returns the APIs and versions that each broker supports, by address.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Map<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>> apiVersions() {
         var found = new LinkedHashMap<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>>();
         for (Endpoint each : links.brokers()) found.put(each, links.versions(each));

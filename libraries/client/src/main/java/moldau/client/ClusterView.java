@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.Internal;
 import moldau.client.common.Cluster;
 import moldau.client.common.Node;
 import moldau.client.common.PartitionInfo;
@@ -15,8 +16,8 @@ import moldau.wire.message.MetadataResponse;
 
 /// Converts a broker's metadata response to the classes of Kafka's API.
 ///
-/// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [moldau.client.admin.Admin].
+@Internal
 public final class ClusterView {
     private ClusterView() {}
 

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import moldau.base.Internal;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConsumerSettings;
@@ -277,8 +278,8 @@ public final class Consumer implements AutoCloseable {
     /// Opens a consumer on the first event loop of the caller's [World], such as a simulated one. With automatic
     /// commits off, a [#poll] with a timeout of zero does not block.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Consumer open(World lent, Map<String, String> settings) {
         return open(lent, settings, Shape.RECEIVED, List.of());
     }
@@ -287,8 +288,8 @@ public final class Consumer implements AutoCloseable {
     ///
     /// @param shape converts each record
     /// @param assignors replace `partition.assignment.strategy`, unless the list is empty
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Consumer open(
             World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors) {
         return open(lent, settings, shape, assignors, ConsumerObserver.NONE);
@@ -296,8 +297,8 @@ public final class Consumer implements AutoCloseable {
 
     /// Opens a consumer for [#poll(Duration, BiConsumer)] that records metrics.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
             ConsumerObserver observer) {
         return openAs(lent, settings, shape, bySettings(assignors), observer);
@@ -316,8 +317,8 @@ public final class Consumer implements AutoCloseable {
 
     /// Opens a consumer whose group protocol the caller supplies. Streams uses this.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Consumer openAs(World lent, Map<String, String> settings, Shape<?> shape,
             GroupMember.Protocol protocol, ConsumerObserver observer) {
         return create(lent, settings, new HandedOut.AsRecords<>(shape), protocol, observer);
@@ -339,8 +340,8 @@ public final class Consumer implements AutoCloseable {
 
     /// Returns the consumer's cached metadata of brokers and topics.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Leaders leaders() {
         return leaders;
     }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
+import moldau.base.Internal;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.GroupBytes;
 import moldau.client.net.BrokerRole;
@@ -68,8 +69,8 @@ public final class Groups {
     ///
     /// @param states the states to include; empty for all
     /// @param types the types to include; empty for all
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<ListGroupsResponse.Group> list(List<String> states, List<String> types) {
         var found = new TreeMap<String, ListGroupsResponse.Group>();
         for (Endpoint broker : links.brokers()) {
@@ -83,8 +84,8 @@ public final class Groups {
 
     /// A group with its committed offsets.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public record Progress(ListGroupsResponse.Group group, Map<TopicPartition, Committed> committed) {}
 
     /// Returns the groups that one broker coordinates, with their committed offsets, or with the start offsets of share
@@ -145,8 +146,8 @@ public final class Groups {
     /// Describes groups that one broker coordinates, by name. Share groups are left out, and so are groups that have
     /// been deleted meanwhile or that the caller may not describe.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Map<String, GroupDescription> describeAt(int broker, List<ListGroupsResponse.Group> groups) {
         Endpoint at = links.broker(broker);
         var found = new TreeMap<String, GroupDescription>();
@@ -187,8 +188,8 @@ public final class Groups {
 
     /// Finds the broker that coordinates a group.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public FindCoordinatorResponse.Coordinator coordinator(String group) {
         return links.coordinatorOf(group);
     }
@@ -260,8 +261,8 @@ public final class Groups {
 
     /// Describes a classic group, with the raw metadata of its members.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
         var request = new DescribeGroupsRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
@@ -421,8 +422,8 @@ public final class Groups {
     /// Removes members by their member ids, or by the instance ids of static members.
     ///
     /// @return the result for each member
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<LeaveGroupResponse.Member> leave(String group, List<LeaveGroupRequest.Member> members) {
         var request = LeaveGroupRequest.DEFAULT.withGroupId(group).withMembers(members);
         var answer = ask(group, request, Short.MAX_VALUE, LeaveGroupResponse.class);

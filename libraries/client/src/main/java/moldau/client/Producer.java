@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import moldau.base.Internal;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.common.Cluster;
@@ -44,8 +45,8 @@ public final class Producer implements AutoCloseable {
 
     /// Opens a producer on the first event loop of the caller's [World], such as a simulated one.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Producer open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
@@ -54,8 +55,8 @@ public final class Producer implements AutoCloseable {
     /// Opens a producer in the caller's [World] that records metrics, and waits up to `max.block.ms` for brokers that
     /// refuse connections. Streams uses this.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#open(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#open(Map)].
+    @Internal
     public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.STREAMS, lent, checked, metrics);

@@ -1,6 +1,7 @@
 package moldau.client;
 
 import java.util.List;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.Uuid;
 import moldau.wire.message.AddRaftVoterRequest;
@@ -23,8 +24,8 @@ public final class Quorum {
     /// The leader, voters and observers of the quorum, with their offsets.
     ///
     /// @param nodes their listeners; empty if the cluster does not report them
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public record Status(DescribeQuorumResponse.Partition partition, List<DescribeQuorumResponse.Node> nodes) {
         /// Returns the lag of the slowest voter, in records.
         public long lagMax() {
@@ -61,8 +62,8 @@ public final class Quorum {
 
     /// Makes a controller a voter. It must be running as an observer.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void add(int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
         add(null, node, directory, listeners);
     }
@@ -70,8 +71,8 @@ public final class Quorum {
     /// Changes the voters, but only in the expected cluster.
     ///
     /// @param cluster the expected cluster id, or null to accept any
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void add(String cluster, int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
         var request = AddRaftVoterRequest.DEFAULT.withClusterId(cluster).withTimeoutMs((int) links.timeoutMs())
                 .withVoterId(node).withVoterDirectoryId(directory).withListeners(listeners);
@@ -79,8 +80,8 @@ public final class Quorum {
         Refused.check(answer.errorCode(), "voter " + node, answer.errorMessage());
     }
 
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void remove(int node, Uuid directory) {
         remove(null, node, directory);
     }
@@ -88,8 +89,8 @@ public final class Quorum {
     /// Changes the voters, but only in the expected cluster.
     ///
     /// @param cluster the expected cluster id, or null to accept any
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void remove(String cluster, int node, Uuid directory) {
         var request = new RemoveRaftVoterRequest(cluster, node, directory);
         var answer = links.askAny(request, RemoveRaftVoterResponse.class);

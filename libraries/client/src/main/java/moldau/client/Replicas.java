@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
@@ -102,8 +103,8 @@ public final class Replicas {
 
     /// Returns the reassignments that are in progress.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public SortedMap<TopicPartition, ListPartitionReassignmentsResponse.Partition> moving() {
         var request = ListPartitionReassignmentsRequest.DEFAULT
                 .withTimeoutMs((int) links.timeoutMs()).withTopics(null);
@@ -143,8 +144,8 @@ public final class Replicas {
 
     /// Describes the log directories of one broker.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<DescribeLogDirsResponse.LogDir> logDirs(int broker) {
         Endpoint at = links.broker(broker);
         var answer = (DescribeLogDirsResponse) links.await(

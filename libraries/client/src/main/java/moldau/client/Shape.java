@@ -1,5 +1,6 @@
 package moldau.client;
 
+import moldau.base.Internal;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
@@ -16,7 +17,7 @@ public interface Shape<R> {
     /// Converts one record.
     ///
     /// @param at the record, which is valid only during this call
-    /// @deprecated It exposes internal types. Programs should use [Received].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [Received].
+    @Internal
     R of(TopicPartition partition, Batch batch, Records at);
 }

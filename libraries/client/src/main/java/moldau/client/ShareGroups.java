@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
@@ -48,8 +49,8 @@ public final class ShareGroups {
     /// Describes a share group.
     ///
     /// @throws Refused with `GROUP_ID_NOT_FOUND` if there is no share group of that name
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public ShareGroupDescribeResponse.Group describe(String group, boolean withOperations) {
         var answer = callCoordinator(group, new ShareGroupDescribeRequest(List.of(group), withOperations),
                 ShareGroupDescribeResponse.class);
@@ -61,8 +62,8 @@ public final class ShareGroups {
     /// Describes a group that may be of another type, in a cluster that may not support share groups.
     ///
     /// @return null if it is not a share group
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public ShareGroupDescribeResponse.Group find(String group) {
         try {
             return describe(group, false);
@@ -75,8 +76,8 @@ public final class ShareGroups {
 
     /// Returns the partitions that a member fetches from.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public static SortedSet<TopicPartition> assigned(ShareGroupDescribeResponse.Member member) {
         var all = new TreeSet<TopicPartition>();
         for (var topic : member.assignment().topicPartitions()) {
@@ -97,8 +98,8 @@ public final class ShareGroups {
 
     /// As [#offsets] for all partitions, with the state of single records where the brokers are Moldau's.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public SortedMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> states(String group) {
         return rows(group, null, true);
     }
@@ -128,8 +129,8 @@ public final class ShareGroups {
     /// Asks the partitions' leaders how many of a group's jobs are due. A partition is left out, or has -1 due jobs,
     /// if the group has no delays or the leader does not count, as those of Apache Kafka do not.
     ///
-    /// @deprecated It exposes internal types. Programs should use the command `moldau group describe`.
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use the command `moldau group describe`.
+    @Internal
     public Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> dueJobs(
             String group, Collection<TopicPartition> wanted) {
         var rows = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
@@ -186,8 +187,8 @@ public final class ShareGroups {
 
     /// As [#alterOffsets], with states that [#states] has returned. That takes `Alter` on the cluster.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public SortedMap<TopicPartition, Refused> alterStates(
             String group, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition> rows) {
         var request = new AlterShareGroupOffsetsRequest(

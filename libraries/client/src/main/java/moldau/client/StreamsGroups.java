@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.message.StreamsGroupDescribeRequest;
 import moldau.wire.message.StreamsGroupDescribeResponse;
@@ -27,8 +28,8 @@ public final class StreamsGroups {
 
     /// A streams group, with the number of partitions of each of its input topics.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public record Running(StreamsGroupDescribeResponse.Group group, Map<String, Integer> partitions) {
         /// Returns the subtopologies, or none if the broker does not report them.
         public List<Subtopology> subtopologies() {

@@ -1,6 +1,7 @@
 package moldau.client;
 
 import java.util.List;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -20,8 +21,8 @@ public final class TopicTrash {
 
     /// Lists the deleted topics that the caller may describe, with the oldest deletion first.
     ///
-    /// @deprecated It exposes internal types. Programs should use the command `moldau topic`.
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use the command `moldau topic`.
+    @Internal
     public List<DescribeClusterResponse.DeletedTopic> list() {
         var request = DescribeClusterRequest.DEFAULT.withIncludeDeletedTopics(true);
         var answer = admin.links().askAny(request, DescribeClusterResponse.class);
@@ -31,8 +32,8 @@ public final class TopicTrash {
 
     /// Brings a topic back with its records, settings and committed offsets. It needs the permission to create it.
     ///
-    /// @deprecated It exposes internal types. Programs should use the command `moldau topic`.
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use the command `moldau topic`.
+    @Internal
     public void undelete(String name, Uuid id) {
         // A controller that ignores the id refuses to create a topic without partitions.
         var topic = CreateTopicsRequest.Topic.DEFAULT.withName(name).withNumPartitions(0).withUndeleteId(id);
@@ -52,8 +53,8 @@ public final class TopicTrash {
     /// Deletes a topic permanently, whether it is in use or already deleted.
     ///
     /// @param name is used only in error messages
-    /// @deprecated It exposes internal types. Programs should use the command `moldau topic`.
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use the command `moldau topic`.
+    @Internal
     public void purge(String name, Uuid id) {
         var request = DeleteTopicsRequest.DEFAULT.withTopics(List.of(new DeleteTopicsRequest.Topic(null, id)))
                 .withPurge(true).withTimeoutMs((int) admin.links().timeoutMs());

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import moldau.base.Endpoint;
+import moldau.base.Internal;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeProducersRequest;
@@ -39,15 +40,15 @@ public final class TransactionStates {
 
     /// A transactional id, and the broker that coordinates it.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public record Listed(int coordinator, ListTransactionsResponse.Transaction transaction) {}
 
     /// Lists the transactional ids of all brokers, sorted by broker and name.
     ///
     /// @param request holds the filters
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<Listed> list(ListTransactionsRequest request) {
         var found = new TreeMap<Integer, TreeMap<String, Listed>>();
         for (MetadataResponse.Broker broker : links.metadata(List.of(), false).brokers()) {
@@ -65,8 +66,8 @@ public final class TransactionStates {
 
     /// The state of a transactional id, and the broker that coordinates it.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public record Described(int coordinator, DescribeTransactionsResponse.Transaction transaction) {
         /// Returns whether the partition is part of the open transaction.
         public boolean has(TopicPartition partition) {
@@ -108,8 +109,8 @@ public final class TransactionStates {
     /// Returns the producers that a partition remembers, sorted by id.
     ///
     /// @param broker the broker whose replica is described, or [#LEADER]
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public List<DescribeProducersResponse.Producer> producers(TopicPartition partition, int broker) {
         var request = new DescribeProducersRequest(List.of(new DescribeProducersRequest.Topic(
                 partition.topic(), List.of(partition.partition()))));
@@ -141,8 +142,8 @@ public final class TransactionStates {
     /// Aborts the open transaction of a transactional id, and fences its producer.
     ///
     /// @return the id's new producer id and epoch
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public InitProducerIdResponse terminate(String transactionalId) {
         var request = InitProducerIdRequest.DEFAULT.withTransactionalId(transactionalId)
                 .withTransactionTimeoutMs(NEXT_TIMEOUT_MS);

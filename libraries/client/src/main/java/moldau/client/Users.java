@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.Internal;
 import moldau.base.settings.Secret;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -28,8 +29,8 @@ public final class Users {
     /// Sets or replaces a user's password.
     ///
     /// @param iterations the hash iterations, at least [ScramMechanism#ITERATIONS_MIN]
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void set(String user, ScramMechanism mechanism, int iterations, Secret password) {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
@@ -41,8 +42,8 @@ public final class Users {
     /// Removes a user's credential for one mechanism.
     ///
     /// @throws Refused if the user has no such credential
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void remove(String user, ScramMechanism mechanism) {
         alter(AlterUserScramCredentialsRequest.DEFAULT.withDeletions(List.of(
                 new AlterUserScramCredentialsRequest.Deletion(user, mechanism.code()))));
@@ -50,8 +51,8 @@ public final class Users {
 
     /// Sends a prepared request, which holds salted hashes instead of passwords.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public void alter(AlterUserScramCredentialsRequest request) {
         for (var each : links.askAny(request, AlterUserScramCredentialsResponse.class).results()) {
             Refused.check(each.errorCode(), "user " + each.user(), each.errorMessage());
@@ -61,8 +62,8 @@ public final class Users {
     /// Returns the mechanisms of each user, with their iterations. Users without credentials are left out.
     ///
     /// @param users empty for all users
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Map<String, Map<ScramMechanism, Integer>> describe(List<String> users) {
         var asked = new ArrayList<DescribeUserScramCredentialsRequest.User>();
         for (String each : users) asked.add(new DescribeUserScramCredentialsRequest.User(each));

@@ -1,5 +1,6 @@
 package moldau.client;
 
+import moldau.base.Internal;
 import moldau.wire.batch.Batch;
 
 /// Converts whole batches, for programs that read the records themselves. A consumer from [Consumer#openForBatches]
@@ -9,7 +10,7 @@ public interface WholeBatches<R> {
     /// Converts one batch.
     ///
     /// @param batch is valid only during this call, and may begin before the consumer's position
-    /// @deprecated It exposes internal types. Programs should use [Received].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [Received].
+    @Internal
     R of(TopicPartition partition, Batch batch);
 }

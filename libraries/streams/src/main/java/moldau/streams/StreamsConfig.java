@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import moldau.base.Internal;
 import moldau.base.settings.Settings;
 import moldau.client.common.Configurable;
 import moldau.client.common.IsolationLevel;
@@ -353,8 +354,8 @@ public class StreamsConfig extends AbstractConfig {
 
     /// Returns the typed values, which you look up with the constants of [StreamsSettings].
     ///
-    /// @deprecated It exposes internal types. Programs should use [#values()].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#values()].
+    @Internal
     public Settings settings() {
         return settings;
     }

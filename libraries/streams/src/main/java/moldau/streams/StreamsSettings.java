@@ -10,6 +10,7 @@ import static moldau.base.settings.Setting.ofUnsetList;
 
 import java.io.File;
 import java.util.List;
+import moldau.base.Internal;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
@@ -21,8 +22,8 @@ import moldau.streams.state.BuiltInDslStoreSuppliers;
 
 /// All settings of an application of streams, with Kafka's names, defaults and limits.
 ///
-/// @deprecated It exposes internal types. Programs should use [StreamsConfig].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [StreamsConfig].
+@Internal
 public final class StreamsSettings {
     public static final SettingTable TABLE = new SettingTable();
 

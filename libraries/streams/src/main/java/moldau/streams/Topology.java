@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import moldau.base.Internal;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.engine.topology.BuildSettings;
@@ -60,8 +61,8 @@ public class Topology {
 
     /// Returns the internal form of the topology, which the library runs.
     ///
-    /// @deprecated It exposes internal types. Programs should use [#describe()].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#describe()].
+    @Internal
     public Blueprint blueprint() {
         return blueprint;
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import moldau.base.Containment;
+import moldau.base.Internal;
 import moldau.base.os.JobGuard;
 import moldau.base.os.JvmMemory;
 import moldau.base.os.OsWorld;
@@ -84,8 +85,8 @@ public final class Server implements AutoCloseable {
     /// @throws moldau.broker.metadata.DirectoryRefused if the directories are not this node's
     /// @throws moldau.base.fault.NetworkFault if an address cannot be had
     /// @throws moldau.base.fault.DiskFault if a directory cannot be used
-    /// @deprecated It exposes internal types. Programs should use [#start(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#start(Map)].
+    @Internal
     public static Server start(NodeSettings settings) {
         Server server = launch(settings, "");
         try {
@@ -122,8 +123,8 @@ public final class Server implements AutoCloseable {
     /// [#awaitReady] next.
     ///
     /// @param clusterId the id with which a single-node cluster formats empty directories; empty for a random one
-    /// @deprecated It exposes internal types. Programs should use [#start(Map)].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [#start(Map)].
+    @Internal
     public static Server launch(NodeSettings settings, String clusterId) {
         HttpEndpoints.check(settings);
         NodeWatch.check(settings);
@@ -194,8 +195,8 @@ public final class Server implements AutoCloseable {
         return settings.isBroker() && !settings.settings().get(BrokerSettings.MOLDAU_BACKUP_TO).isEmpty();
     }
 
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.admin.Admin].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.admin.Admin].
+    @Internal
     public Node node() {
         return node;
     }

@@ -4,6 +4,7 @@ import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
 
 import java.util.List;
+import moldau.base.Internal;
 import moldau.base.settings.Importance;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
@@ -11,8 +12,8 @@ import moldau.base.settings.SettingTable;
 
 /// Settings of an admin client.
 ///
-/// @deprecated It exposes internal types. Programs should use [moldau.client.admin.AdminClientConfig].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [moldau.client.admin.AdminClientConfig].
+@Internal
 public final class AdminSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

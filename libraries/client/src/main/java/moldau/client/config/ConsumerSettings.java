@@ -7,14 +7,15 @@ import static moldau.base.settings.Setting.ofList;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
+import moldau.base.Internal;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
 /// Settings of a consumer.
 ///
-/// @deprecated It exposes internal types. Programs should use [moldau.client.consumer.ConsumerConfig].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [moldau.client.consumer.ConsumerConfig].
+@Internal
 public final class ConsumerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import moldau.base.Internal;
 import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.Setting;
 import moldau.client.common.Configurable;
@@ -87,8 +88,8 @@ public final class Given {
 
     /// Returns the value of a setting, or its default.
     ///
-    /// @deprecated It exposes internal types. Programs should use [moldau.client.common.config.AbstractConfig].
-    @Deprecated(since = "0.7.0")
+    /// @hidden Programs should use [moldau.client.common.config.AbstractConfig].
+    @Internal
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting.key());
         return value == null ? setting.preset() : switch (setting.read(text(value))) {

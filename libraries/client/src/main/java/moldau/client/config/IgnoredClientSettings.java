@@ -1,6 +1,7 @@
 package moldau.client.config;
 
 import java.util.Map;
+import moldau.base.Internal;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
@@ -9,8 +10,8 @@ import org.slf4j.LoggerFactory;
 
 /// The settings that each kind of client accepts, because Apache Kafka's client has them, and that have no effect.
 ///
-/// @deprecated It exposes internal types. Programs do not need it.
-@Deprecated(since = "0.7.0")
+/// @hidden Programs do not need it.
+@Internal
 public final class IgnoredClientSettings {
     private static final String BROKERS_ONLY = "only brokers validate tokens";
 

@@ -8,6 +8,7 @@ import static moldau.base.settings.Setting.ofLong;
 import static moldau.base.settings.Setting.ofString;
 
 import java.util.List;
+import moldau.base.Internal;
 import moldau.base.settings.Importance;
 import moldau.base.settings.Limit;
 import moldau.base.settings.SecuritySettings;
@@ -16,8 +17,8 @@ import moldau.base.settings.SettingTable;
 
 /// Settings of a producer.
 ///
-/// @deprecated It exposes internal types. Programs should use [moldau.client.producer.ProducerConfig].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [moldau.client.producer.ProducerConfig].
+@Internal
 public final class ProducerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(ConnectionSettings.TABLE)

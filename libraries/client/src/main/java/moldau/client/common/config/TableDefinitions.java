@@ -2,6 +2,7 @@ package moldau.client.common.config;
 
 import java.util.List;
 import java.util.function.Predicate;
+import moldau.base.Internal;
 import moldau.base.settings.Kind;
 import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
@@ -9,8 +10,8 @@ import moldau.base.settings.SettingTable;
 
 /// Converts a table of settings to Kafka's [ConfigDef], so that each setting is declared only once.
 ///
-/// @deprecated It exposes internal types. Programs should use [ConfigDef].
-@Deprecated(since = "0.7.0")
+/// @hidden Programs should use [ConfigDef].
+@Internal
 public final class TableDefinitions {
     private static final String ASSIGNORS = "partition.assignment.strategy";
 
