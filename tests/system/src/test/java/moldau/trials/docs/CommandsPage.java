@@ -11,6 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
@@ -42,14 +44,17 @@ final class CommandsPage {
             [Compatibility](../get-started/compatibility.md#command-line-tools) lists the scripts that are missing.
 
             """;
+    private static final String CONNECTION = "Connection options:";
 
     private CommandsPage() {}
 
     static String text() throws IOException {
         var page = new StringBuilder(INTRODUCTION).append(block(run("help")));
+        String usual = run("topics", "--help").split(CONNECTION + "\n")[1].split("\n\n")[0];
+        page.append("## The usual connection options\n\n").append(block(usual + "\n"));
         for (String command : run("complete", "--", "").lines().toList()) {
             page.append("## moldau ").append(command).append("\n\n");
-            page.append(block(String.join("\n", helpTexts(command))));
+            page.append(block(withoutRepeats(String.join("\n", helpTexts(command)), usual)));
         }
         page.append(SCRIPTS);
         try (Stream<Path> files = Files.list(Page.ROOT.resolve("bin"))) {
@@ -57,6 +62,14 @@ final class CommandsPage {
                     .forEach(name -> page.append("- `").append(name).append("`\n"));
         }
         return page.toString();
+    }
+
+    /// Refers to the usual connection options instead of listing them, however the help has wrapped their lines.
+    private static String withoutRepeats(String help, String usual) {
+        String listed = Stream.of((CONNECTION + usual).split("\\s+")).map(Pattern::quote)
+                .collect(Collectors.joining("\\s+"));
+        return help.replaceAll(listed + "(?=\n  -)", "The usual connection options apply, and also:")
+                .replaceAll(listed, "The usual connection options apply.");
     }
 
     /// One text for each verb of the command. Verbs that share a text show it once.

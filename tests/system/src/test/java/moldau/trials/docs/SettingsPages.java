@@ -137,6 +137,8 @@ final class SettingsPages {
 
     private static String clients() {
         Predicate<Setting<?>> isSecurity = setting -> SecuritySettings.TABLE.has(setting.key());
+        Predicate<Setting<?>> isCommon = isSecurity.negate().and(SettingsPages::isAlikeInAllClients);
+        Predicate<Setting<?>> isOwn = isSecurity.or(isCommon).negate();
         Predicate<Setting<?>> isForShareOnly = setting -> setting.key().startsWith("share.");
         String notForShare = ConsumerSettings.TABLE.all().stream()
                 .filter(setting -> !setting.traits().internal()).map(Setting::key)
@@ -147,16 +149,24 @@ final class SettingsPages {
                 # Client settings
 
                 These are the settings of [Moldau's Java clients](../../develop/java-clients.md). All clients also take
-                the [security settings](#security).
+                the [common settings](#common-settings) and the [security settings](#security).
                 """
-                + section("Producer", part(ProducerSettings.TABLE, IgnoredClientSettings.PRODUCER, isSecurity.negate()))
+                + section("Common settings", part(ProducerSettings.TABLE, IgnoredClientSettings.PRODUCER, isCommon))
+                + section("Producer", part(ProducerSettings.TABLE, IgnoredClientSettings.PRODUCER, isOwn))
                 + section("Consumer", part(ConsumerSettings.TABLE, IgnoredClientSettings.CONSUMER,
-                        isSecurity.or(isForShareOnly).negate()))
+                        isOwn.and(isForShareOnly.negate())))
                 + section("Share consumer", "A share consumer takes the consumer's settings, and these:\n\n"
                         + part(ConsumerSettings.TABLE, IgnoredClientSettings.SHARE_CONSUMER, isForShareOnly)
                         + "\nIt rejects the settings that its group decides, and ignores " + notForShare + ".\n")
-                + section("Admin client", part(AdminSettings.TABLE, IgnoredClientSettings.ADMIN, isSecurity.negate()))
+                + section("Admin client", part(AdminSettings.TABLE, IgnoredClientSettings.ADMIN, isOwn))
                 + section("Security", part(ProducerSettings.TABLE, IgnoredClientSettings.PRODUCER, isSecurity));
+    }
+
+    private static boolean isAlikeInAllClients(Setting<?> setting) {
+        Predicate<Setting<?>> hasItsKey = each -> each.key().equals(setting.key());
+        String inProducer = part(ProducerSettings.TABLE, IgnoredClientSettings.PRODUCER, hasItsKey);
+        return inProducer.equals(part(ConsumerSettings.TABLE, IgnoredClientSettings.CONSUMER, hasItsKey))
+                && inProducer.equals(part(AdminSettings.TABLE, IgnoredClientSettings.ADMIN, hasItsKey));
     }
 
     private static String part(SettingTable table, IgnoredSettings ignored, Predicate<Setting<?>> isShown) {
