@@ -369,7 +369,7 @@ sections:
         since: 0.8.0
         purpose: >-
           In a snapshot of the metadata, the leader epoch after which all elections were clean. Followers
-          [keep the committed records](../operate/durability.md#when-a-leader-lacks-committed-records) that a later leader lacks.
+          [keep the committed records](storage.md#when-a-leader-lacks-committed-records) that a later leader lacks.
         apache: Its followers truncate them.
         older: The same.
       - names: [OffsetCommit value isMirrored 10000]

@@ -178,7 +178,7 @@ public final class StreamsSettings {
                             + "and each persistent store takes up to 100 MB."));
     public static final Setting<String> MOLDAU_GENERATED_NAMES =
             TABLE.add(ofString("moldau.generated.names").oneOf("kafka", "first-release").low()
-                    .note("`first-release` keeps the store and topic names that Moldau 0.2.0 generated; `kafka` "
+                    .note("`first-release` keeps the store and topic names that an early release generated; `kafka` "
                             + "abandons state under those names."));
     public static final Setting<Long> MOLDAU_HANDOVER_TIMEOUT_MS =
             TABLE.add(ofLong("moldau.handover.timeout.ms", 20_000).atLeast(0).low()
