@@ -7,26 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/// A row of the race that the README repeats.
-record Headline(String section, String row) {}
-
-/// The rows of the README's table, in their order.
-static final List<Headline> HEADLINES = List.of(
-        new Headline("Node", "from an empty directory to the first record"),
-        new Headline("Node", "idle memory"),
-        new Headline("Broker, 1 event loop", "produce 1 KB records in batches of 16 KB"),
-        new Headline("Broker, 8 event loops", "produce 1 KB records in batches of 16 KB"),
-        new Headline("Broker, 1 event loop", "producer to consumer, 1,000 records/s"),
-        new Headline("Broker, 8 event loops", "producer to consumer, 1,000 records/s"),
-        new Headline("Streams", "count in windows"));
 static final String ORIGIN = "These tables were measured with ";
 
-/// Writes the results of `moldau race` into the manual: `RaceFigures PERFORMANCE_MD BENCHMARKS_MD README_MD`.
+/// Writes the results of `moldau race` into the manual: `RaceFigures PERFORMANCE_MD BENCHMARKS_MD`.
 /// Nothing is written unless all results have their place.
 void main(String[] files) throws IOException {
     List<String> race = Files.readAllLines(Path.of(files[0]));
     var page = new ArrayList<>(Files.readAllLines(Path.of(files[1])));
-    var readme = new ArrayList<>(Files.readAllLines(Path.of(files[2])));
     Map<String, List<String>> measured = tables(race, "## ");
     Map<String, List<String>> printed = tables(page, "### ");
     for (String section : measured.keySet()) {
@@ -38,9 +25,7 @@ void main(String[] files) throws IOException {
     var older = new ArrayList<>(printed.keySet());
     older.removeAll(measured.keySet());
     page.set(lineStarting(page, ORIGIN), origin(String.join("\n", race), older));
-    writeHeadlines(tableUnder(readme, "## Performance"), measured);
     Files.write(Path.of(files[1]), page);
-    Files.write(Path.of(files[2]), readme);
 }
 
 /// @param older the sections that this run did not measure, because their peer is not installed
@@ -50,18 +35,6 @@ String origin(String race, List<String> older) {
     if (!found.find()) refuse("the race's results name no versions and no machine");
     return ORIGIN + found.group(1) + ", on " + found.group(2) + "."
             + (older.isEmpty() ? "" : " An earlier run measured these: " + String.join("; ", older) + ".");
-}
-
-void writeHeadlines(List<String> table, Map<String, List<String>> measured) {
-    if (table.size() != HEADLINES.size() + 2) refuse("the README's table must have " + HEADLINES.size() + " rows");
-    for (int i = 0; i < HEADLINES.size(); i++) {
-        Headline headline = HEADLINES.get(i);
-        List<String> rows = measured.getOrDefault(headline.section, List.of());
-        String[] cells = cells(rows.get(lineStarting(rows, "| " + headline.row + " |")));
-        String unit = " " + firstWord(cells[4]);
-        table.set(i + 2, "| " + cells(table.get(i + 2))[0] + " | " + firstWord(cells[2]) + unit + " | "
-                + firstWord(cells[3]) + unit + " |");
-    }
 }
 
 /// Returns a copy of the first table under each heading of one level.
@@ -90,14 +63,6 @@ int lineStarting(List<String> lines, String start) {
     }
     refuse("no line begins with '" + start + "'");
     return -1;
-}
-
-String[] cells(String row) {
-    return row.substring(1).strip().split(" *\\| *");
-}
-
-String firstWord(String cell) {
-    return cell.split("[ ,]")[0];
 }
 
 void refuse(String reason) {

@@ -22,7 +22,7 @@ class ReleaseCommandTest {
     void begin(@TempDir Path home) throws Exception {
         clone = new ScratchClone(home, ".ci/release", ".ci/benchmarks", ".ci/endurance", ".ci/steps.sh",
                 ".ci/first-seed", ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
-                "bin/memory.sh", "README.md", "docs/reference/benchmarks.md");
+                "bin/memory.sh", "docs/reference/benchmarks.md");
         clone.commit();
     }
 
@@ -94,7 +94,7 @@ class ReleaseCommandTest {
                 + "| producer to consumer, 1,000 records/s | **3.00** | 9 | 3 | ms, 99th percentile |\n"
                 + "\n## Streams\n\n" + head + "| count in windows | **0.10** | 1 | 10 | µs of CPU per record |\n";
         String write = "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 .ci/RaceFigures.java ../race.md"
-                + " docs/reference/benchmarks.md README.md";
+                + " docs/reference/benchmarks.md";
         clone.write("../race.md", race);
         clone.run(0, write);
 
@@ -102,8 +102,7 @@ class ReleaseCommandTest {
         assertTrue(page.contains("### Node\n\n" + node + "\n"), page);
         assertTrue(page.contains("Moldau 9.9 beside Apache Kafka 8.8, on 4 cores, Linux 6.1, Java 25."
                 + " An earlier run measured these: Client; Queues;"), page);
-        assertTrue(clone.read("README.md").contains("99th percentile | 6 ms | 3 ms |\n"
-                + "| the same, with eight event loops | 9 ms | 3 ms |\n"));
+        assertTrue(page.contains("| producer to consumer, 1,000 records/s | **3.00** | 9 | 3 |"), page);
 
         clone.write("../race.md", race.replace("100 | 400", "1 | 4") + "\n## Unknown\n\n" + head);
         clone.run(1, write);

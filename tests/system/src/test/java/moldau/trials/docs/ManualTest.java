@@ -67,6 +67,22 @@ class ManualTest {
                 .filter(term -> !headings.contains(term)).toList());
     }
 
+    /// A new user has no release before 0.7.0. Another product's version passes in the form `artifact:0.4.0`.
+    @Test
+    void onlyThePagesAboutUpgradesNameAnEarlyRelease() {
+        Pattern early = Pattern.compile("(?<![\\w.:])0\\.[1-6]\\.[\\dx]\\b|Moldau 0\\.[1-6]\\b");
+
+        assertEquals(List.of(), Page.below("README.md", "CONTRIBUTING.md", "SECURITY.md", "docs").stream()
+                .filter(page -> !page.name().matches("docs/reference/(upgrade-notes|extensions)\\.md"))
+                .map(page -> page.name().equals("docs/reference/csv-and-sql.md")
+                        ? page.without("Queries for a certain release") : page)
+                // Figures name the release that was measured.
+                .filter(page -> !page.name().startsWith("docs/reference/benchmarks"))
+                .flatMap(page -> page.text().lines().filter(line -> !line.startsWith(ReadmeFigures.ORIGIN))
+                        .filter(early.asPredicate()).map(line -> page.name() + ": " + line))
+                .toList());
+    }
+
     /// A guide that names a setting which the code has lost would send its reader to a warning.
     @Test
     void everySettingOfOursThatAGuideNamesExists() {

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -64,6 +66,21 @@ record Page(Path file, String text) {
 
     Page without(String heading) {
         return new Page(file, text.replace(section(heading).text, ""));
+    }
+
+    /// The first row with the given cell, in the table below the heading that begins with the given words.
+    ///
+    /// @return the row's cells by the names of their columns, in their order
+    Map<String, String> row(String heading, String cell) {
+        List<List<String>> table = text.lines()
+                .dropWhile(line -> !line.matches("#+ " + Pattern.quote(heading) + ".*"))
+                .dropWhile(line -> !line.startsWith("|")).takeWhile(line -> line.startsWith("|"))
+                .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList()).toList();
+        List<String> cells = table.stream().filter(each -> each.contains(cell)).findFirst().orElseThrow(() ->
+                new IllegalArgumentException(name() + " has no row '" + cell + "' below '" + heading + "'"));
+        var row = new LinkedHashMap<String, String>();
+        for (int i = 0; i < cells.size(); i++) row.put(table.getFirst().get(i), cells.get(i));
+        return row;
     }
 
     List<Block> blocks() {
