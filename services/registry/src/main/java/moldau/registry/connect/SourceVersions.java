@@ -135,8 +135,7 @@ final class SourceVersions {
     /// Returns the newest version whose values are those of this schema, or null if there is none.
     private SubjectVersion withSameFields(String subject, SchemaDefinition wanted) {
         Declaration ours = declared(wanted);
-        for (int number : registry.versions(subject, false).reversed()) {
-            SubjectVersion each = registry.version(subject, Integer.toString(number));
+        for (SubjectVersion each : registry.history(subject, false).reversed()) {
             if (each.definition().type().equals(AVRO) && isSame(ours.type(), declared(each).type())) return each;
         }
         return null;

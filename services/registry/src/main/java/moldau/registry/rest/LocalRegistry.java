@@ -8,6 +8,7 @@ import moldau.client.Unreachable;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
+import moldau.registry.store.Subjects;
 import moldau.wire.Errors;
 
 /// A cluster's schema registry, served in this process directly from `_schemas`. Thread-safe.
@@ -18,6 +19,7 @@ public final class LocalRegistry implements Registry {
         SubjectsApi.answerOn(ROUTES);
         SubjectSettingsApi.answerOn(ROUTES);
         MetadataApi.answerOn(ROUTES);
+        SnapshotApi.answerOn(ROUTES);
         ApicurioApi.answerOn(ROUTES);
     }
 
@@ -42,6 +44,11 @@ public final class LocalRegistry implements Registry {
     @Override
     public RestResponse ask(RestRequest request) {
         return ask(request, new SubjectRights(null));
+    }
+
+    /// Returns the subjects as of the last request. Does not block.
+    Subjects known() {
+        return store.known();
     }
 
     /// Returns a view of this registry that authorizes each request by the ACLs of `caller`.

@@ -3,11 +3,13 @@ package moldau.registry.rest;
 import java.math.BigDecimal;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.JsonFields;
@@ -27,14 +29,31 @@ public final class RegistryClient {
 
     private final Registry registry;
     private final SchemaCache cache;
+    /// Null if every lookup goes to the registry.
+    private final RecentSchemas recent;
 
     public RegistryClient(Registry registry) {
         this(registry, new SchemaCache());
     }
 
     public RegistryClient(Registry registry, SchemaCache cache) {
+        this(registry, cache, null);
+    }
+
+    private RegistryClient(Registry registry, SchemaCache cache, RecentSchemas recent) {
         this.cache = cache;
         this.registry = registry;
+        this.recent = recent;
+    }
+
+    /// Returns a client for decoding records, whose requests do not grow with the number of their schemas. Its latest
+    /// versions may be a few seconds old.
+    public RegistryClient forDecoding() {
+        return new RegistryClient(registry, cache, new RecentSchemas(this));
+    }
+
+    Registry registry() {
+        return registry;
     }
 
     /// The registry's URL, with placeholders for its credentials; empty for the cluster's built-in registry.
@@ -67,45 +86,88 @@ public final class RegistryClient {
                 answer -> list(answer, each -> ((BigDecimal) each).intValue()));
     }
 
+    /// Returns the versions of a subject with their schemas, oldest first.
+    public List<SubjectVersion> history(String subject, boolean withDeleted) {
+        List<Integer> numbers = versions(subject, withDeleted);
+        var found = new HashMap<Integer, SubjectVersion>();
+        for (SubjectVersion each : listed(subject, withDeleted, "").orElse(List.of())) {
+            if (each.subject().equals(subject)) found.put(each.version(), each);
+        }
+        found.putAll(ParallelReads.of(this, numbers.stream().filter(each -> !found.containsKey(each)).toList(),
+                (client, number) -> client.version(subject, number.toString())));
+        return numbers.stream().map(found::get).toList();
+    }
+
+    /// Returns one page of `/schemas`, unless the registry does not give it. The same can always be read in parts.
+    ///
+    /// @param range further parameters of the query
+    Optional<List<SubjectVersion>> listed(String prefix, boolean withDeleted, String range) {
+        String query = "?deleted=" + withDeleted + (prefix.isEmpty() ? "" : "&subjectPrefix=" + encoded(prefix));
+        try {
+            return Optional.of(ask("GET", "/schemas" + query + range, null,
+                    answer -> list(answer, each -> SubjectVersion.of(JsonFields.of(each)))));
+        } catch (RegistryError _) {
+            return Optional.empty();
+        }
+    }
+
     /// @param version a number, which may be that of a deleted one, or [#LATEST]
     public SubjectVersion version(String subject, String version) {
-        return ask("GET", path(subject) + "/versions/" + encoded(version) + "?deleted=" + !version.equals(LATEST), null,
-                answer -> SubjectVersion.of(JsonFields.of(answer)));
+        String target = path(subject) + "/versions/" + encoded(version) + "?deleted=" + !version.equals(LATEST);
+        return find(it -> it.version(subject, version), found -> found.getFirst(),
+                () -> ask("GET", target, null, answer -> SubjectVersion.of(JsonFields.of(answer))));
     }
 
     /// @param subject the subject that probably has this id, which selects the context; empty if none is known
     public SchemaDefinition byId(int id, String subject) {
+        return find(it -> it.withId(id, subject), found -> found.getFirst().definition(), () -> askById(id, subject));
+    }
+
+    private SchemaDefinition askById(int id, String subject) {
         try {
             return ask("GET", "/schemas/ids/" + id + (subject.isEmpty() ? "" : "?subject=" + encoded(subject)), null,
                     answer -> SchemaDefinition.of(JsonFields.of(answer)));
         } catch (RegistryError e) {
             // Retry without the subject, because other registries find the id only if that subject has it.
             if (e.status() != RegistryError.NO_PATH || subject.isEmpty()) throw e;
-            return byId(id, "");
+            return askById(id, "");
         }
     }
 
     public SchemaDefinition byGuid(UUID guid) {
-        return ask("GET", "/schemas/guids/" + guid, null, answer -> SchemaDefinition.of(JsonFields.of(answer)));
+        return find(it -> it.withGuid(guid), found -> found.getFirst().definition(),
+                () -> ask("GET", "/schemas/guids/" + guid, null, answer -> SchemaDefinition.of(JsonFields.of(answer))));
     }
 
     public int idOf(UUID guid) {
-        return ask("GET", "/schemas/guids/" + guid + "/ids", null,
-                answer -> list(answer, each -> JsonFields.of(each).number("id")).stream().findFirst().orElse(0));
+        String target = "/schemas/guids/" + guid + "/ids";
+        return find(it -> it.withGuid(guid), found -> found.getFirst().id(), () -> ask("GET", target, null,
+                answer -> list(answer, each -> JsonFields.of(each).number("id")).stream().findFirst().orElse(0)));
     }
 
     /// The subjects that have a schema, also in a deleted version.
     ///
     /// @param subject as for [#byId]
     public List<String> subjectsWith(int id, String subject) {
+        return find(it -> it.withId(id, subject),
+                found -> found.stream().map(SubjectVersion::subject).distinct().toList(),
+                () -> askSubjectsWith(id, subject));
+    }
+
+    private List<String> askSubjectsWith(int id, String subject) {
         try {
             String context = subject.isEmpty() ? "" : "&subject=" + encoded(subject);
             return ask("GET", "/schemas/ids/" + id + "/versions?deleted=true" + context, null,
                     answer -> list(answer, each -> JsonFields.of(each).text("subject"))).stream().distinct().toList();
         } catch (RegistryError e) {
             if (e.status() != RegistryError.NO_PATH || subject.isEmpty()) throw e;
-            return subjectsWith(id, "");
+            return askSubjectsWith(id, "");
         }
+    }
+
+    private <T> T find(Function<RecentSchemas, List<SubjectVersion>> known, Function<List<SubjectVersion>, T> result,
+            Supplier<T> asked) {
+        return recent == null ? asked.get() : recent.find(known, result, asked);
     }
 
     /// Parses a schema, and fetches its references for that.
@@ -200,7 +262,7 @@ public final class RegistryClient {
         return scope.isEmpty() ? "" : "/" + encoded(scope);
     }
 
-    private static String encoded(String text) {
+    static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
@@ -209,7 +271,7 @@ public final class RegistryClient {
     }
 
     /// @param body null for none
-    private <T> T ask(String method, String target, Object body, Function<Object, T> reading) {
+    <T> T ask(String method, String target, Object body, Function<Object, T> reading) {
         RestResponse response = registry.ask(new RestRequest(method, target, _ -> null,
                 body == null ? "" : PlainJson.write(body)));
         try {

@@ -1,6 +1,8 @@
 package moldau.registry.rest;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,44 +98,30 @@ public final class SchemaImport {
     }
 
     private void all() {
-        if (follows.test(SubjectNames.ALL)) level(SubjectNames.ALL);
-        for (String subject : source.subjects()) subject(subject);
+        Subjects before = here.known();
+        RegistrySnapshot theirs = RegistrySnapshot.of(source, before);
+        Predicate<String> isFollowed = follows.or(subject -> before.latest(subject, true) == null);
+        var bySubject = new LinkedHashMap<String, List<SubjectVersion>>();
+        if (follows.test(SubjectNames.ALL)) bySubject.put(SubjectNames.ALL, new ArrayList<>());
+        var withLevel = new LinkedHashSet<>(bySubject.keySet());
+        for (SubjectVersion each : theirs.versions()) {
+            bySubject.computeIfAbsent(each.subject(), _ -> new ArrayList<>()).add(each);
+            if (!each.isDeleted() && isFollowed.test(each.subject())) withLevel.add(each.subject());
+        }
+        Map<String, String> levels = theirs.levels(withLevel);
+        bySubject.forEach((subject, versions) -> {
+            for (SubjectVersion each : versions) version(each, isFollowed.test(subject));
+            if (levels.containsKey(subject)) level(subject, levels.get(subject));
+        });
     }
 
-    private void subject(String subject) {
-        List<Integer> all = source.versions(subject, true);
-        if (all.isEmpty()) return;
-        // List the live versions after all versions. Otherwise one that is registered between the two requests would
-        // look deleted.
-        List<Integer> live = live(subject);
-        boolean isFollowed = follows.test(subject) || here.known().versions(subject, true).isEmpty();
-        // The newest version is read every time, so that one that was registered here is noticed.
-        int newest = live.isEmpty() ? all.getLast() : live.getLast();
-        SubjectVersion theirNewest = source.version(subject, Integer.toString(newest));
-        SubjectVersion ourNewest = here.known().version(subject, newest);
-        // Release 0.4.0 imported schemas without their GUIDs, so a new or changed version has the others read too.
-        boolean readsAll = ourNewest == null || !ourNewest.guid().equals(theirNewest.guid());
-        for (int number : all) {
-            SubjectVersion ours = here.known().version(subject, number);
-            boolean isDeleted = ours == null || isFollowed ? !live.contains(number) : ours.isDeleted();
-            if (ours != null && ours.isDeleted() == isDeleted && number != newest && !readsAll) continue;
-            SubjectVersion theirs = number == newest ? theirNewest : source.version(subject, Integer.toString(number));
-            var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), isDeleted,
-                    theirs.guid(), SchemaRecord.UNTIMED);
-            if (records(here.known(), wanted).isEmpty()) continue;
-            here.change((wanted.isDeleted() ? "deleted " : "") + "version " + number + " of subject " + subject
-                    + " with schema id " + wanted.id(), now -> new Ruling<>(records(now, wanted), true));
-        }
-        if (!live.isEmpty() && isFollowed) level(subject);
-    }
-
-    private List<Integer> live(String subject) {
-        try {
-            return source.versions(subject, false);
-        } catch (RegistryError e) {
-            if (e.status() == RegistryError.NO_PATH) return List.of();
-            throw e;
-        }
+    private void version(SubjectVersion theirs, boolean isFollowed) {
+        SubjectVersion ours = here.known().version(theirs.subject(), theirs.version());
+        var wanted = new SubjectVersion(theirs.subject(), theirs.version(), theirs.id(), theirs.definition(),
+                (ours == null || isFollowed ? theirs : ours).isDeleted(), theirs.guid(), SchemaRecord.UNTIMED);
+        if (records(here.known(), wanted).isEmpty()) return;
+        here.change((wanted.isDeleted() ? "deleted " : "") + "version " + wanted.version() + " of subject "
+                + wanted.subject() + " with schema id " + wanted.id(), now -> new Ruling<>(records(now, wanted), true));
     }
 
     private List<SchemaRecord> records(Subjects now, SubjectVersion wanted) {
@@ -165,8 +153,7 @@ public final class SchemaImport {
                 .collect(Collectors.toSet());
     }
 
-    private void level(String scope) {
-        String level = source.level(scope);
+    private void level(String scope, String level) {
         if (SubjectSettings.level(here.known(), scope).name().equals(level)) return;
         String of = scope.equals(SubjectNames.ALL) ? "the registry" : "subject " + scope;
         here.change("compatibility level " + level + " of " + of, now -> SubjectSettings.configure(

@@ -95,6 +95,10 @@ final class SubjectRights {
         return may(subject, AclOperation.READ, AclOperation.READ) || mayRegister(subject);
     }
 
+    boolean readsAll() {
+        return uses(SubjectNames.ALL);
+    }
+
     boolean mayRegister(String subject) {
         return may(subject, AclOperation.WRITE, AclOperation.WRITE);
     }
@@ -102,7 +106,7 @@ final class SubjectRights {
     /// Filters items by whether the caller may read their subjects, either by ACL or through a reference from a
     /// readable subject.
     <T> List<T> readable(Subjects subjects, List<T> all, Function<T, String> subject) {
-        if (uses(SubjectNames.ALL)) return all;
+        if (readsAll()) return all;
         learn(all.stream().map(subject).toList());
         if (all.stream().map(subject).allMatch(this::uses)) return all;
         Set<String> referred = referred(subjects);

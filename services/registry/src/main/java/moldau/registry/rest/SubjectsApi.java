@@ -139,7 +139,7 @@ final class SubjectsApi {
         return json(version, text(call, version));
     }
 
-    private static Map<String, Object> json(SubjectVersion version, String text) {
+    static Map<String, Object> json(SubjectVersion version, String text) {
         Map<String, Object> json = version.json();
         json.putAll(PlainJson.object("schema", text, "guid", version.guid(),
                 "ts", version.timestampMs() == SchemaRecord.UNTIMED ? null : version.timestampMs(),

@@ -30,6 +30,9 @@ class SchemaImportTest {
 
     private RestResponse answer(RestRequest request) {
         String[] path = URI.create(request.target()).getPath().substring(1).split("/");
+        if (path[0].equals("v1") || path[0].equals("schemas")) {
+            return RestResponse.of(new RegistryError(RegistryError.NO_PATH, "not found"));
+        }
         if (path[0].equals("config")) return RestResponse.json(Map.of(SubjectSettings.LEVEL, "BACKWARD"));
         return RestResponse.json(switch (path.length) {
             case 1 -> List.of(SUBJECT);

@@ -3,11 +3,11 @@ package moldau.cli.apply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.rule.Candidate;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SchemaCache;
@@ -27,7 +27,7 @@ final class SchemaExport {
     }
 
     static Object of(TargetCluster cluster) {
-        Subjects subjects = RegistrySnapshot.read(cluster.registry(), Set.of());
+        Subjects subjects = LiveSubjects.withAllConfigs(RegistrySnapshot.of(cluster.registry()));
         var leftOut = new TreeSet<String>();
         subjects.scopesWithConfig().forEach(each -> leftOut.addAll(subjects.config(each).keySet()));
         leftOut.remove(SubjectSettings.LEVEL);

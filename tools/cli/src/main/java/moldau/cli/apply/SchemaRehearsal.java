@@ -1,6 +1,7 @@
 package moldau.cli.apply;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.rule.Candidate;
 import moldau.registry.rule.CompatibilityLevel;
 import moldau.registry.rule.Deletions;
@@ -37,6 +39,7 @@ final class SchemaRehearsal {
     private final Set<Position> begun = new HashSet<>();
     /// The version numbers in the copy. While the plan is carried out, the registry's own replace them.
     private final Map<Position, Integer> numbers = new HashMap<>();
+    private final RegistrySnapshot snapshot;
     private final Subjects original;
     private Subjects copy;
 
@@ -44,8 +47,14 @@ final class SchemaRehearsal {
         this.cluster = cluster;
         this.registry = cluster.registry();
         this.scopes = scopes;
-        this.original = RegistrySnapshot.read(registry, scopes.keySet());
+        this.snapshot = RegistrySnapshot.of(registry);
+        this.original = LiveSubjects.of(snapshot, scopes.keySet()).with(modes(scopes.keySet()));
         this.copy = original;
+    }
+
+    private List<SchemaRecord> modes(Collection<String> written) {
+        return snapshot.modes(written).entrySet().stream()
+                .map(each -> SchemaRecord.mode(each.getKey(), each.getValue())).toList();
     }
 
     List<PlannedChange> plan() {
@@ -143,12 +152,12 @@ final class SchemaRehearsal {
         for (String each : copy.names(false)) {
             if (!scopes.containsKey(each) && spared.usesSubject(each)) keep(each, left);
         }
+        copy = copy.with(modes(left));
         while (!left.isEmpty()) {
             // Unreferenced subjects are deleted first. If there is none, the simulated deletion fails with an error
             // that names the reference.
             String subject = left.stream().filter(each -> !isReferredTo(each)).findFirst().orElse(left.getFirst());
             left.remove(subject);
-            copy = copy.with(List.of(SchemaRecord.mode(subject, registry.mode(subject))));
             rehearse(at, () -> Deletions.subject(copy, subject, false));
             plan.add(PlannedChange.of(at, List.of("- subject " + subject), () -> registry.delete(subject, null, false))
                     .losing("subject " + subject + " is not listed, and is soft-deleted"));

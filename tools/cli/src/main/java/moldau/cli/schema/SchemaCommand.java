@@ -63,8 +63,7 @@ public final class SchemaCommand {
         boolean withDeleted = given.has("--deleted");
         return ask(terminal, given, registry -> {
             List<SubjectVersion> versions = subject == null ? registry.latest(withDeleted)
-                    : registry.versions(subject, withDeleted).stream()
-                            .map(each -> registry.version(subject, each.toString())).toList();
+                    : registry.history(subject, withDeleted);
             if (given.has("--output")) {
                 for (SubjectVersion each : versions) terminal.out().println(PlainJson.write(each.json()));
                 return Exit.OK;

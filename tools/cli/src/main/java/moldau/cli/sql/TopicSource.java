@@ -41,6 +41,8 @@ final class TopicSource {
     private final ClusterClients cluster;
     private final Supplier<RegistryClient> registry;
     private final ReadAsOptions choices;
+    /// Null until a query needs it. All its threads share it.
+    private RegistryClient opened;
 
     TopicSource(ClusterClients cluster, Supplier<RegistryClient> registry, ReadAsOptions choices) {
         this.cluster = cluster;
@@ -99,7 +101,8 @@ final class TopicSource {
     }
 
     private synchronized RegistryClient registry() {
-        return registry.get();
+        if (opened == null) opened = registry.get().forDecoding();
+        return opened;
     }
 
     /// Creates a decoder for the topic. Each thread needs its own.

@@ -62,7 +62,7 @@ final class Decoding implements LazyRecord.Parts {
         choices = ReadAsOptions.of(given);
         isSearch = given.has("--where");
         boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
-        RegistryClient registry = isAsked ? RegistryOption.open(terminal, given, cluster) : null;
+        RegistryClient registry = isAsked ? RegistryOption.open(terminal, given, cluster).forDecoding() : null;
         decoder = isAsked ? new RecordDecoder(registry) : null;
         latest = isTable || isSearch ? LatestSchemas.current(registry) : null;
         try {
