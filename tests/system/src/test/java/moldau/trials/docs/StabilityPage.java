@@ -44,9 +44,9 @@ final class StabilityPage {
             ## Internal members
 
             Members that are marked `@Internal` take or return internal types, such as the protocol's messages. The
-            Javadoc leaves them out. They keep working, and so do the public methods and fields of those types and of the
-            records inside them. Do not implement those types, or call the constructors of messages or of `NodeSettings`,
-            which gain fields. Start from a message's `DEFAULT` instead. New programs should use these replacements:
+            Javadoc leaves them out. They keep working, and so do the public methods and fields of those types and of
+            the records inside them. Do not implement those types. The constructors of messages and of `NodeSettings`
+            gain fields, so start from a message's `DEFAULT` instead. New programs should use these replacements:
 
             | instead of such members of | use |
             |---|---|
