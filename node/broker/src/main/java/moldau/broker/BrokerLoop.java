@@ -86,9 +86,10 @@ import moldau.broker.tier.MissingStore;
 import moldau.broker.tier.ShardTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
-import moldau.broker.upkeep.Compactor;
+import moldau.broker.upkeep.Compactors;
 import moldau.broker.upkeep.LogUpkeep;
 import moldau.broker.upkeep.Scrubber;
+import moldau.broker.upkeep.Scrubbers;
 import moldau.wire.message.Api;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,7 +110,7 @@ final class BrokerLoop {
     private final Fetchers fetchers;
     private final LossRepair repair;
     /// Null where `log.cleaner.enable` is false.
-    private final Compactor compacting;
+    private final Compactors compacting;
 
     /// Null without a remote tier.
     private final ShardTier tier;
@@ -158,17 +159,18 @@ final class BrokerLoop {
         moves.removals(assigned::later);
         components.add(moves);
 
+        List<LogDir> directories = common.directories().stream().map(each -> each.disk().dir()).toList();
         long keyTableBytes = common.world().memory().compactionBytes()
                 - (common.tier() == null ? 0 : common.tier().keyTableBytes());
         this.compacting = node.settings().get(BrokerLogSettings.LOG_CLEANER_ENABLE)
-                ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
+                ? new Compactors(shard, directories, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective(), keyTableBytes))
                 : null;
         this.upkeep = new LogUpkeep(shard, assigned, common.checkpoints(),
                 () -> LogUpkeep.Pace.of(configs.layers(shard.image()).effective()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));
-        var scrubbing = new Scrubber(shard, new CorruptionRepair(fetchers),
+        var scrubbing = new Scrubbers(shard, directories, new CorruptionRepair(fetchers),
                 Scrubber.Pace.of(node.settings(), common.shards().count()), world.random());
         shard.scrubbing(scrubbing);
         components.add(scrubbing);

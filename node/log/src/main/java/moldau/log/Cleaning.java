@@ -3,6 +3,8 @@ package moldau.log;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import moldau.base.Buffers;
 import moldau.base.Disk;
@@ -91,7 +93,10 @@ public final class Cleaning {
 
     private Phase phase = Phase.BEGINNING;
     private List<AbortedTransaction> aborted;
-    private KeyOffsets newest;
+    /// No local variable holds it across disk I/O, so that [#cancel] frees it while a piece is blocked.
+    private volatile KeyOffsets newest;
+    private volatile boolean isCancelled;
+    private final AtomicLong steps = new AtomicLong();
     /// Null if the rewriting has to begin, or to begin again.
     private CleanedTransactions transactions;
     /// Which of the sources is being read, or is next.
@@ -141,7 +146,30 @@ public final class Cleaning {
 
     /// Whether the log is still as it was planned for. If not, a failure says nothing about the log. On the log's loop.
     public boolean isCurrent() {
-        return edits == sources.log.compaction.edits();
+        return !isCancelled && edits == sources.log.compaction.edits();
+    }
+
+    /// A number that grows while a piece runs, unless it waits for the disk. On any thread.
+    public long steps() {
+        return steps.getOpaque();
+    }
+
+    /// Frees the table of keys, even while a piece is running. That piece then ends early, and the cleaning is no
+    /// longer [current][#isCurrent]. It still has to be [#abandon]ed. On the log's loop.
+    public void cancel() {
+        isCancelled = true;
+        newest = null;
+    }
+
+    private KeyOffsets keys() {
+        KeyOffsets keys = newest;
+        if (isCancelled) throw new CancellationException();
+        return keys;
+    }
+
+    private void countStep() {
+        if (isCancelled) throw new CancellationException();
+        steps.setOpaque(steps.getPlain() + 1);
     }
 
     /// After a failure: has the log repaired if a segment's file was missing. On the log's loop.
@@ -204,6 +232,10 @@ public final class Cleaning {
             // An open file would keep its room on the disk after it was replaced.
             if (source == null) bench.close();
             return isOver();
+        } catch (CancellationException _) {
+            newest = null;
+            giveUp();
+            return true;
         } catch (RuntimeException failure) {
             close();
             if (!(failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.BROKEN)) discard();
@@ -212,6 +244,7 @@ public final class Cleaning {
     }
 
     private void step() {
+        countStep();
         switch (phase) {
             case BEGINNING -> begin();
             case FINDING_KEYS -> {
@@ -285,7 +318,9 @@ public final class Cleaning {
     private void begin() {
         aborted = abortsOnDisk.get();
         at = sources.indexOf(firstDirty);
-        newest = new KeyOffsets((int) Math.min(limits.keysMax(), dirtyRecords()), limits.loadFactor());
+        int keysMax = (int) Math.min(limits.keysMax(), dirtyRecords());
+        countStep();
+        newest = new KeyOffsets(keysMax, limits.loadFactor());
         transactions = new CleanedTransactions(aborted);
         phase = Phase.FINDING_KEYS;
     }
@@ -296,6 +331,7 @@ public final class Cleaning {
         for (int i = at; hasSource(i) && count < limits.keysMax(); i++) {
             if (open(i) == null) continue;
             while (count < limits.keysMax() && scan.next()) {
+                countStep();
                 Batch batch = scan.batch();
                 if (batch.lastOffset() < firstDirty) continue;
                 count += batch.recordCount() >= 0 ? batch.recordCount() : limits.keysMax();
@@ -328,15 +364,16 @@ public final class Cleaning {
 
     /// @return false if there is no room for them
     private boolean noteKeys(Batch batch) {
+        KeyOffsets keys = keys();
         try {
             records.over(batch, limits.unpackedBytesMax());
-            if (newest.count() + (long) records.count() > limits.keysMax()) {
+            if (keys.count() + (long) records.count() > limits.keysMax()) {
                 upTo = records.baseOffset();
                 return false;
             }
             while (records.nextKey()) {
                 boolean counts = records.hasKey() && records.offset() < upTo;
-                if (counts) newest.put(records.key(), records.offset());
+                if (counts) keys.put(records.key(), records.offset());
             }
             return true;
         } finally {
@@ -425,7 +462,7 @@ public final class Cleaning {
     private ByteBuffer cleaned(Batch batch) {
         boolean discard = transactions.mayDiscard(batch);
         boolean last = batch.nextOffset() == upTo;
-        return cleaner.clean(batch, newest, discard, last || isNewestOfProducer(batch));
+        return cleaner.clean(batch, keys(), discard, last || isNewestOfProducer(batch));
     }
 
     /// Its keys are not in the table, so a tombstone's older values stay and it must not age; its transaction may be

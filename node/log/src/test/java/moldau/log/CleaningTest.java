@@ -72,6 +72,24 @@ final class CleaningTest {
     }
 
     @Test
+    void aCleaningThatIsCancelledWhileItRewritesLeavesTheLogToTheNext() {
+        put("a=1");
+        put("a=2");
+        roll();
+        Cleaning cancelled = Written.cleaning(log, LIMITS, NOW);
+        for (int piece = 0; piece < 3; piece++) cancelled.run(1);
+
+        cancelled.cancel();
+
+        assertTrue(cancelled.run(Long.MAX_VALUE));
+        assertFalse(cancelled.isCurrent() || cancelled.hasGroup());
+        cancelled.abandon();
+        assertEquals(List.of("0:a=1", "1:a=2"), content(log));
+        clean(NOW);
+        assertEquals(List.of("1:a=2"), content(log));
+    }
+
+    @Test
     void aCompressedBatchIsCompactedThroughAWindow() {
         Log large = Written.create(Written.disk(), COMPACTED.withSegmentBytes(1 << 20));
         var builder = new BatchBuilder();

@@ -35,20 +35,22 @@ public record CleanerFigures(double dirtiest, long lastMs, long idleMs, List<Unc
             to.value(PARTITIONS, 0, "logDirectory", each);
             to.value(BYTES, 0, "logDirectory", each);
         }
-        double dirtiest = 0;
-        long lastMs = 0;
-        long idleMs = 0;
-        for (CleanerFigures loop : loops) {
-            dirtiest = Math.max(dirtiest, loop.dirtiest);
-            lastMs = Math.max(lastMs, loop.lastMs);
-            idleMs = Math.max(idleMs, loop.idleMs);
-            for (Uncleanable each : loop.uncleanable) {
-                to.value(PARTITIONS, 1, "logDirectory", each.directory);
-                to.value(BYTES, each.bytes, "logDirectory", each.directory);
-            }
+        CleanerFigures all = together(loops);
+        for (Uncleanable each : all.uncleanable) {
+            to.value(PARTITIONS, 1, "logDirectory", each.directory);
+            to.value(BYTES, each.bytes, "logDirectory", each.directory);
         }
-        to.value(DIRTIEST, Math.round(100 * Math.min(1, dirtiest)));
-        to.value(TIME, lastMs / 1e3);
-        to.value(IDLE, idleMs);
+        to.value(DIRTIEST, Math.round(100 * Math.min(1, all.dirtiest)));
+        to.value(TIME, all.lastMs / 1e3);
+        to.value(IDLE, all.idleMs);
+    }
+
+    /// Returns the largest of each figure, and all uncleanable logs.
+    public static CleanerFigures together(List<CleanerFigures> parts) {
+        return new CleanerFigures(
+                parts.stream().mapToDouble(CleanerFigures::dirtiest).max().orElse(0),
+                parts.stream().mapToLong(CleanerFigures::lastMs).max().orElse(0),
+                parts.stream().mapToLong(CleanerFigures::idleMs).max().orElse(0),
+                parts.stream().flatMap(each -> each.uncleanable.stream()).toList());
     }
 }

@@ -55,8 +55,8 @@ public final class Shard {
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
     private Containment containment;
     private Drops drops;
-    /// The partition into whose directory a compaction is writing; null if there is none.
-    private Partition compacting;
+    /// The partitions into whose directories a compaction is writing.
+    private final HashSet<Partition> compacting = new HashSet<>();
 
     /// Looks after the replicas that bugs have ended.
     public interface Drops {
@@ -144,13 +144,13 @@ public final class Shard {
         return drops != null && drops.has(topicId, index);
     }
 
-    /// @param partition null when the compaction has ended
-    public void compacting(Partition partition) {
-        compacting = partition;
+    public void compacting(Partition partition, boolean isUnderWay) {
+        if (isUnderWay) compacting.add(partition);
+        else compacting.remove(partition);
     }
 
     public boolean isCompacting(Partition partition) {
-        return compacting == partition;
+        return compacting.contains(partition);
     }
 
     public Loop loop() {

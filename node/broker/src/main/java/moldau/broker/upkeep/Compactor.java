@@ -30,18 +30,20 @@ import moldau.log.TopicPartition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compacts the logs of one shard, one at a time, on `Work`: group by group, and in smaller pieces where
-/// `log.cleaner.io.max.bytes.per.second` asks for pauses.
+/// Compacts the logs that one shard has in one log directory, one at a time, on `Work`: group by group, and in smaller
+/// pieces where `log.cleaner.io.max.bytes.per.second` asks for pauses.
 ///
 /// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
 /// costs only work. A log whose records cannot be read is not compacted again until it is repaired. One whose keys do
 /// not fit waits until the settings leave room for more.
-public final class Compactor {
+final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long SECOND_NANOS = 1_000_000_000L;
     private static final int PIECES_PER_SECOND = 4;
 
     private final Shard shard;
+    private final LogDir directory;
+    private final CleanerSlots.Holder holder;
     private final AssignedPartitions assigned;
     private final CheckpointWriter checkpoints;
     private final CleanerSlots cleaners;
@@ -63,8 +65,13 @@ public final class Compactor {
     /// The segments that the cleaning under way has replaced, and that may still wait for `file.delete.delay.ms`.
     private final List<Removal> replaced = new ArrayList<>();
     private boolean underWay;
-    /// The log directory of the cleaning under way.
-    private LogDir directory;
+    /// The partition of the cleaning under way; null if there is none.
+    private Partition current;
+    /// The cleaning that has a job on `Work`; null if none has.
+    private Cleaning working;
+    /// Its steps at the last look, and since when it has made no further one.
+    private long steps;
+    private long steppedMs;
     private double dirtiestRatio;
     private long checkedMs;
     private long beganMs;
@@ -72,10 +79,12 @@ public final class Compactor {
 
     /// @param cleaners shared by all shards
     /// @param rules as of now
-    public Compactor(
-            Shard shard, AssignedPartitions assigned, CheckpointWriter checkpoints, CleanerSlots cleaners,
-            Supplier<CleanerSlots.Rules> rules) {
+    Compactor(
+            Shard shard, LogDir directory, AssignedPartitions assigned, CheckpointWriter checkpoints,
+            CleanerSlots cleaners, Supplier<CleanerSlots.Rules> rules) {
         this.shard = shard;
+        this.directory = directory;
+        this.holder = new CleanerSlots.Holder(shard.loop(), directory);
         this.assigned = assigned;
         this.checkpoints = checkpoints;
         this.cleaners = cleaners;
@@ -89,7 +98,9 @@ public final class Compactor {
     void look() {
         CleanerSlots.Rules now = rules.get();
         cleaners.count(now.count());
+        if (working != null) watchDisk();
         flushing.removeIf(Partition::isGone);
+        unreadable.removeIf(each -> !isHere(each));
         cramped.entrySet().removeIf(each -> {
             boolean mayFit = each.getKey().isGone() || each.getValue() < now.limits().keysMax();
             if (mayFit) unreadable.remove(each.getKey());
@@ -105,13 +116,41 @@ public final class Compactor {
             guard.failed(bug);
             end();
         };
-        cleaners.enter(shard.loop(), ofTurn.task(this::begin));
+        cleaners.enter(holder, ofTurn.task(this::begin));
         underWay = true;
+    }
+
+    private boolean isHere(Partition partition) {
+        return !partition.isGone() && partition.directory().equals(directory);
+    }
+
+    private void watchDisk() {
+        long nowMs = shard.clock().nowMs();
+        if (working.steps() != steps) {
+            noteSteps();
+        } else if (cleaners.takeIfStalled(holder, steppedMs, nowMs, working::cancel)) {
+            LOG.warn("The compaction of {} has waited {} ms for the disk of {}. It starts again when the disk responds,"
+                    + " and other log directories are compacted meanwhile.", current, nowMs - steppedMs,
+                    directory.path());
+        }
+    }
+
+    private void noteSteps() {
+        steps = working.steps();
+        steppedMs = shard.clock().nowMs();
+    }
+
+    private void work(Cleaning cleaning, Work.Job job, Work.Done done) {
+        working = cleaning;
+        noteSteps();
+        shard.work(directory).run(null, job, shard.loop(), failure -> {
+            working = null;
+            done.done(failure);
+        });
     }
 
     /// It is our turn; there may be nothing to do any more.
     private void begin() {
-        unreadable.removeIf(Partition::isGone);
         failing.keySet().removeIf(Partition::isGone);
         Partition dirtiest = dirtiest();
         Cleaning cleaning = null;
@@ -132,8 +171,8 @@ public final class Compactor {
             end();
             return;
         }
-        directory = dirtiest.directory();
-        shard.compacting(dirtiest);
+        current = dirtiest;
+        shard.compacting(dirtiest, true);
         goOn(dirtiest, dirtiest.log(), cleaning);
     }
 
@@ -145,14 +184,15 @@ public final class Compactor {
     private Guard guardOf(Partition partition, Cleaning cleaning) {
         return bug -> {
             failed(partition, bug);
-            if (shard.isCompacting(partition)) abandon(cleaning);
+            if (current == partition) abandon(cleaning);
         };
     }
 
-    /// The cleaner is given back first, because a guard ends only a cleaning that the shard still knows.
+    /// The cleaner is given back first, because a guard ends only a cleaning that is still current.
     private void end() {
-        cleaners.leave(shard.loop());
-        shard.compacting(null);
+        cleaners.leave(holder);
+        if (current != null) shard.compacting(current, false);
+        current = null;
         replaced.clear();
         underWay = false;
     }
@@ -170,7 +210,7 @@ public final class Compactor {
 
     /// Runs a job of the cleaning on `Work`, and `then` unless the cleaning has to end.
     private void run(Partition partition, Log log, Cleaning cleaning, Work.Job job, Task then) {
-        shard.work(partition).run(null, job, shard.loop(), guardOf(partition, cleaning).done(failure -> {
+        work(cleaning, job, guardOf(partition, cleaning).done(failure -> {
             if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
             boolean stands = stands(partition, log, cleaning);
             if (stands && failure == null) {
@@ -213,7 +253,7 @@ public final class Compactor {
     }
 
     private void close(Cleaning cleaning, Task then) {
-        shard.work(directory).run(null, cleaning::abandon, shard.loop(), failure -> {
+        work(cleaning, cleaning::abandon, failure -> {
             end();
             shard.reportingBugs("compaction").done(failure);
             guard.run(then);
@@ -236,10 +276,10 @@ public final class Compactor {
     }
 
     /// On the shard's loop.
-    public CleanerFigures figures() {
+    CleanerFigures figures() {
         var stopped = new ArrayList<CleanerFigures.Uncleanable>();
         for (Partition each : unreadable) {
-            if (each.isGone()) continue;
+            if (!isHere(each)) continue;
             stopped.add(new CleanerFigures.Uncleanable(each.name().topic() + "-" + each.name().partition(),
                     each.directory().path(), each.log().sizeBytes()));
         }
@@ -255,7 +295,7 @@ public final class Compactor {
     }
 
     private double dirtRatio(Partition of) {
-        boolean may = !of.isGone() && of.move() == null && of.log().settings().compacts()
+        boolean may = isHere(of) && !shard.isCompacting(of) && of.move() == null && of.log().settings().compacts()
                 && !unreadable.contains(of) && !(failing.get(of) instanceof GuardedJob job && job.isPaused());
         if (!may) return 0;
         try {
@@ -290,11 +330,11 @@ public final class Compactor {
         });
     }
 
-    /// How far the logs in one log directory are clean.
-    Map<TopicPartition, Long> cleanEndsIn(LogDir place) {
+    /// How far the logs are clean.
+    Map<TopicPartition, Long> cleanEnds() {
         Map<TopicPartition, Long> ends = new TreeMap<>();
         for (Partition each : shard.partitions()) {
-            if (each.directory().equals(place)) ends.put(each.name(), each.log().syncedCleanEnd());
+            if (each.directory().equals(directory)) ends.put(each.name(), each.log().syncedCleanEnd());
         }
         return ends;
     }
@@ -339,7 +379,7 @@ public final class Compactor {
         // later cleaning would remove them, but it would remove their tombstones.
         run(partition, log, cleaning, () -> settle(cleaning), () -> {
             log.cleaningSynced(cleaning);
-            checkpoints.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), cleanEndsIn(directory));
+            checkpoints.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), cleanEnds());
             then.run();
         });
     }

@@ -30,7 +30,7 @@ public final class LogUpkeep implements Component {
     private final AssignedPartitions assigned;
     private final CheckpointWriter checkpoints;
     private final Supplier<Pace> paces;
-    private final Compactor compacting;
+    private final Compactors compacting;
     private final StartCheckpoints starts;
     private final GuardedJob compactionJob;
     private Pace pace;
@@ -66,7 +66,7 @@ public final class LogUpkeep implements Component {
     /// @param paces gives the pace as the dynamic settings have it now
     /// @param compacting null where `log.cleaner.enable` is false
     public LogUpkeep(Shard shard, AssignedPartitions assigned, CheckpointWriter checkpoints, Supplier<Pace> paces,
-            Compactor compacting) {
+            Compactors compacting) {
         this.compacting = compacting;
         this.shard = shard;
         this.assigned = assigned;

@@ -8,6 +8,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import moldau.base.LogDir;
 import moldau.base.Random;
 import moldau.base.Saturating;
 import moldau.base.Task;
@@ -26,8 +28,8 @@ import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads all logs of one shard, round after round, and looks for rot, which nobody may notice else until
-/// the last good copy is gone (I11). What readers stumble on is looked at first. On the shard's loop.
+/// Reads the logs that one shard has in one log directory, round after round, and looks for rot, which nobody may
+/// notice else until the last good copy is gone (I11). What readers stumble on is looked at first. On the shard's loop.
 ///
 /// Reads run on `Work`, one piece at a time in each log directory, at a pace that bothers nobody. While
 /// damage is being mended no reader is given it. If it cannot be mended it is said, and readers are given
@@ -45,6 +47,8 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final Shard shard;
+    private final LogDir directory;
+    private final IntSupplier rounds;
     private final Remedy remedy;
     private final Pace pace;
     private final Random random;
@@ -61,7 +65,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private Inspection.Place place = Inspection.Place.START;
     private long roundNanos;
     /// Of this round.
-    private long bytesPerSecond;
+    private long logBytes;
     /// Whether it is time for the next piece of the round.
     private boolean isDue;
     private boolean underWay;
@@ -101,6 +105,11 @@ public final class Scrubber implements Component, Shard.Suspicions {
                     settings.isGiven(BrokerSettings.MOLDAU_SCRUB_BYTES_PER_SECOND));
         }
 
+        /// The pace of each of so many log directories that are read at the same time.
+        Pace sharedBy(int directories) {
+            return new Pace(firstMs, roundMs, Math.ceilDiv(bytesPerSecond, Math.max(1, directories)), isFixed);
+        }
+
         /// The rate of a round over so many bytes.
         long bytesPerSecondFor(long logBytes) {
             long needed = (long) (MARGIN * logBytes * 1000 / Math.max(roundMs, WEEK_MS));
@@ -110,8 +119,11 @@ public final class Scrubber implements Component, Shard.Suspicions {
 
     private record Suspect(Partition partition, long offset) {}
 
-    public Scrubber(Shard shard, Remedy remedy, Pace pace, Random random) {
+    /// @param rounds how many of the shard's scrubbers are within a round now, and share its pace
+    Scrubber(Shard shard, LogDir directory, Remedy remedy, Pace pace, IntSupplier rounds, Random random) {
         this.shard = shard;
+        this.directory = directory;
+        this.rounds = rounds;
         this.remedy = remedy;
         this.pace = pace;
         this.random = random;
@@ -125,7 +137,17 @@ public final class Scrubber implements Component, Shard.Suspicions {
         bugs++;
         underWay = false;
         isDue = false;
-        for (Partition each : shard.partitions()) each.log().health().damage(null);
+        for (Partition each : shard.partitions()) {
+            if (each.directory().equals(directory)) each.log().health().damage(null);
+        }
+    }
+
+    boolean isWithinRound() {
+        return next < round.size();
+    }
+
+    private boolean isHere(Partition partition) {
+        return !partition.isGone() && partition.directory().equals(directory);
     }
 
     /// Returns `task` under the job's guard. It does nothing if a bug has struck meanwhile.
@@ -144,7 +166,6 @@ public final class Scrubber implements Component, Shard.Suspicions {
     @Override
     public void stop() {
         stopped = true;
-        remedy.stop();
     }
 
     private void at(long nanos, Runnable what) {
@@ -181,11 +202,10 @@ public final class Scrubber implements Component, Shard.Suspicions {
     /// Not always with the same one: a node that is often started anew is to come to the last one, too.
     private void beginRound() {
         var all = new ArrayList<Partition>();
-        for (Partition each : shard.partitions()) all.add(each);
+        for (Partition each : shard.partitions()) if (isHere(each)) all.add(each);
         if (!all.isEmpty()) Collections.rotate(all, random.below(all.size()));
         round = all;
-        bytesPerSecond = pace.bytesPerSecondFor(
-                all.stream().filter(each -> !each.isGone()).mapToLong(each -> each.log().sizeBytes()).sum());
+        logBytes = all.stream().mapToLong(each -> each.log().sizeBytes()).sum();
         next = 0;
         place = Inspection.Place.START;
         roundNanos = shard.clock().nowNanos();
@@ -208,7 +228,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
         Partition partition = suspect.partition();
         Inspection inspection = null;
         try {
-            if (!partition.isGone()) {
+            if (isHere(partition)) {
                 Log log = partition.log();
                 inspection = log.health().inspection(log.health().placeOf(suspect.offset()), SUSPECT_BYTES);
             }
@@ -223,13 +243,14 @@ public final class Scrubber implements Component, Shard.Suspicions {
         isDue = false;
         for (; next < round.size(); next++) {
             Partition partition = round.get(next);
-            List<Inspection> piece = partition.isGone() ? List.of() : piece(partition);
+            List<Inspection> piece = isHere(partition) ? piece(partition) : List.of();
             if (piece.isEmpty()) {
                 place = Inspection.Place.START;
                 continue;
             }
             long beganNanos = shard.clock().nowNanos();
             run(partition, piece, after -> {
+                long bytesPerSecond = pace.sharedBy(rounds.getAsInt()).bytesPerSecondFor(logBytes);
                 if (after == null) next++;
                 place = after == null ? Inspection.Place.START : after;
                 long nanos = piece.stream().mapToLong(Inspection::bytes).sum() * SECOND_NANOS / bytesPerSecond;

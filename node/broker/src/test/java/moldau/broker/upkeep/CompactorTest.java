@@ -89,7 +89,7 @@ class CompactorTest {
         private final Shard shard;
         private final LogMoves moves;
         private final AssignedPartitions assigned;
-        private final Compactor compacting;
+        private final Compactors compacting;
         private final LogUpkeep upkeep;
 
         Life() {
@@ -112,7 +112,7 @@ class CompactorTest {
                     (_, _) -> tuning(), new Components());
             moves.removals(assigned::later);
             var checkpoints = new CheckpointWriter(dirs, world.work(), 1, shard.loop(), failures);
-            compacting = new Compactor(shard, assigned, checkpoints, new CleanerSlots(),
+            compacting = new Compactors(shard, List.of(DIR), assigned, checkpoints, new CleanerSlots(),
                     () -> new CleanerSlots.Rules(threads, bytesPerSecond, new Cleaning.Limits(keysMax, 1 << 20)));
             upkeep = new LogUpkeep(shard, assigned, checkpoints,
                     () -> new LogUpkeep.Pace(NEVER, NEVER, NEVER, 1_000, 1_000, 1_000, expirationMs, backoffMs),

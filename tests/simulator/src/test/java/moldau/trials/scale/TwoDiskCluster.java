@@ -55,6 +55,8 @@ final class TwoDiskCluster {
 
     final Universe universe = new Universe(1, Weather.CALM);
     final List<Integer> brokers;
+    /// Further settings of the nodes, which count from their start.
+    final Map<String, String> settings = new TreeMap<>();
     private final SimWorld clients = universe.host("clients").boot(1);
     private final int loops;
     private final Map<Integer, Node> nodes = new TreeMap<>();
@@ -89,7 +91,8 @@ final class TwoDiskCluster {
         new Format(world, new Format.Wish(CLUSTER_ID, id, !isBroker, Format.Quorum.None.FIXED,
                 Bootstrap.atFormat(Features.METADATA_LATEST), true))
                 .run(new Directories(world, isBroker ? List.of(A, B) : List.of(META), META));
-        var read = NodeSettings.read(Map.of(
+        var all = new TreeMap<>(settings);
+        all.putAll(Map.of(
                 "node.id", "" + id,
                 "process.roles", isBroker ? "broker" : "controller",
                 "listeners", isBroker ? "PLAINTEXT://n" + id + ":9092" : "CONTROLLER://n9:9093",
@@ -97,7 +100,7 @@ final class TwoDiskCluster {
                 "controller.quorum.voters", "9@n9:9093",
                 "log.dirs", isBroker ? "/a,/b" : "/meta",
                 "metadata.log.dir", "/meta"));
-        nodes.put(id, Node.launch(world, ((NodeSettings.Read.Good) read).node(), ""));
+        nodes.put(id, Node.launch(world, ((NodeSettings.Read.Good) NodeSettings.read(all)).node(), ""));
     }
 
     /// Shuts a broker down cleanly.
@@ -151,7 +154,7 @@ final class TwoDiskCluster {
             int broker, TopicImage topic, List<Integer> partitions, String transactionalId, Head head) {
         var rows = partitions.stream().map(each -> {
             var builder = new BatchBuilder();
-            builder.append(host(broker).clock().wallMs(), null, new byte[10]);
+            builder.append(host(broker).clock().wallMs(), new byte[1], new byte[10]);
             return new ProduceRequest.Partition(each, builder.build(head));
         }).toList();
         return ask(broker, new ProduceRequest(transactionalId, (short) -1, TIMEOUT_MS,
