@@ -16,27 +16,23 @@ import moldau.base.settings.Settings;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.engine.ClosingStep;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsResponse;
-import moldau.wire.message.CreatePartitionsRequest;
-import moldau.wire.message.CreatePartitionsResponse;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteRecordsResponse;
-import moldau.wire.message.DeleteTopicsRequest;
-import moldau.wire.message.DeleteTopicsResponse;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeTopicPartitionsResponse;
-import moldau.wire.message.IncrementalAlterConfigsRequest;
-import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.ListConfigResourcesRequest;
 import moldau.wire.message.ListConfigResourcesResponse;
 import moldau.wire.message.ListOffsetsRequest;
@@ -127,13 +123,7 @@ public final class Admin implements AutoCloseable {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public CreateTopicsResponse.Topic createTopic(NewTopic topic, boolean validateOnly) {
-        var configs = new ArrayList<CreateTopicsRequest.Config>();
-        topic.configs().forEach((key, value) -> configs.add(new CreateTopicsRequest.Config(key, value)));
-        return createTopic(CreateTopicsRequest.Topic.DEFAULT
-                .withName(topic.name())
-                .withNumPartitions(topic.partitions())
-                .withReplicationFactor(topic.replication())
-                .withConfigs(configs), validateOnly);
+        return createTopic(BulkTopics.row(topic), validateOnly);
     }
 
     /// Creates a topic with all the options of the protocol, such as replica assignments.
@@ -141,24 +131,11 @@ public final class Admin implements AutoCloseable {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public CreateTopicsResponse.Topic createTopic(CreateTopicsRequest.Topic topic, boolean validateOnly) {
-        var request = CreateTopicsRequest.DEFAULT
-                .withTopics(List.of(topic))
-                .withTimeoutMs((int) links.timeoutMs())
-                .withValidateOnly(validateOnly);
-        var answer = links.askAny(request, CreateTopicsResponse.class);
-        var result = answer.topics().getFirst();
-        Refused.check(result.errorCode(), "topic " + topic.name(), result.errorMessage(), answer.throttleTimeMs());
-        return result;
+        return new BulkTopics(links).create(Map.of(topic.name(), topic), validateOnly).await().get(topic.name());
     }
 
     public void deleteTopic(String name) {
-        var request = DeleteTopicsRequest.DEFAULT
-                .withTopics(List.of(DeleteTopicsRequest.Topic.DEFAULT.withName(name)))
-                .withTopicNames(List.of(name))
-                .withTimeoutMs((int) links.timeoutMs());
-        var answer = links.askAny(request, DeleteTopicsResponse.class);
-        var result = answer.responses().getFirst();
-        Refused.check(result.errorCode(), "topic " + name, result.errorMessage(), answer.throttleTimeMs());
+        new BulkTopics(links).delete(List.of(name)).await().get(name);
     }
 
     /// Adds partitions until the topic has `count` of them.
@@ -172,14 +149,8 @@ public final class Admin implements AutoCloseable {
     /// @param validateOnly true to check the request without carrying it out
     public void createPartitions(
             String topic, int count, List<List<Integer>> assignments, boolean validateOnly) {
-        var row = CreatePartitionsRequest.Topic.DEFAULT.withName(topic).withCount(count)
-                .withAssignments(assignments == null ? null
-                        : assignments.stream().map(CreatePartitionsRequest.Assignment::new).toList());
-        var request = CreatePartitionsRequest.DEFAULT
-                .withTopics(List.of(row)).withTimeoutMs((int) links.timeoutMs()).withValidateOnly(validateOnly);
-        var answer = links.askAny(request, CreatePartitionsResponse.class);
-        var result = answer.results().getFirst();
-        Refused.check(result.errorCode(), "topic " + topic, result.errorMessage(), answer.throttleTimeMs());
+        var growth = new BulkTopics.Growth(count, assignments);
+        new BulkTopics(links).createPartitions(Map.of(topic, growth), validateOnly).await().get(topic);
     }
 
     /// Returns the partitions and leaders of all topics, including internal ones, sorted by name.
@@ -260,17 +231,8 @@ public final class Admin implements AutoCloseable {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public List<DescribeConfigsResponse.Config> configs(byte type, String name, List<String> keys) {
-        var request = DescribeConfigsRequest.DEFAULT
-                .withResources(List.of(new DescribeConfigsRequest.Resource(type, name, keys)))
-                .withIncludeSynonyms(true)
-                .withIncludeDocumentation(true);
-        boolean ofBroker = (type == BROKER || type == BROKER_LOGGER) && !name.isEmpty();
-        DescribeConfigsResponse answer = ofBroker
-                ? (DescribeConfigsResponse) links.await(links.ask(links.broker(brokerId(name)), request))
-                : links.askAny(request, DescribeConfigsResponse.class);
-        var result = answer.results().getFirst();
-        Refused.check(result.errorCode(), name, result.errorMessage());
-        return result.configs();
+        return new BulkConfigs(links).describe(List.of(name), it -> new BulkConfigs.Resource(type, it),
+                new BulkConfigs.Detail(keys, true, true)).await().get(name);
     }
 
     /// Returns the settings of several resources of one type, by name. The type must be one that every broker can
@@ -309,14 +271,6 @@ public final class Admin implements AutoCloseable {
         return answer.configResources().stream().map(each -> each.resourceName()).sorted().toList();
     }
 
-    private static int brokerId(String name) {
-        try {
-            return Integer.parseInt(name);
-        } catch (NumberFormatException e) {
-            throw new Refused(Errors.INVALID_REQUEST, "broker " + name, "a broker's name must be its numeric id");
-        }
-    }
-
     /// A change of one setting.
     ///
     /// @param op 0 to set, 1 to delete, 2 to append, 3 to subtract
@@ -336,32 +290,14 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param validateOnly true to check the request without carrying it out
     public void alterConfigs(byte type, String name, List<ConfigOp> ops, boolean validateOnly) {
-        var rows = new ArrayList<IncrementalAlterConfigsRequest.Config>();
-        for (ConfigOp each : ops) {
-            rows.add(new IncrementalAlterConfigsRequest.Config(each.key(), each.op(), each.value()));
-        }
-        var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(
-                List.of(new IncrementalAlterConfigsRequest.Resource(type, name, rows)))
-                .withValidateOnly(validateOnly);
-        boolean ofBroker = (type == BROKER && !links.areToControllers() || type == BROKER_LOGGER) && !name.isEmpty();
-        IncrementalAlterConfigsResponse answer = ofBroker
-                ? (IncrementalAlterConfigsResponse) links.await(
-                        links.ask(links.broker(brokerId(name)), request))
-                : links.askAny(request, IncrementalAlterConfigsResponse.class);
-        var result = answer.responses().getFirst();
-        Refused.check(result.errorCode(), name, result.errorMessage());
+        new BulkConfigs(links).alter(type, Map.of(name, ops), validateOnly).await().get(name);
     }
 
     /// Returns the partitions of a topic, in order.
     ///
     /// @throws Refused with `UNKNOWN_TOPIC_OR_PARTITION` if the topic does not exist
     public List<TopicPartition> partitions(String topic) {
-        var heard = links.metadata(List.of(topic), false).topics().getFirst();
-        Refused.check(heard.errorCode(), "topic " + topic, null);
-        var partitions = new ArrayList<TopicPartition>();
-        for (var each : heard.partitions()) partitions.add(new TopicPartition(topic, each.partitionIndex()));
-        partitions.sort(null);
-        return partitions;
+        return new ArrayList<>(new BulkTopics(links).allPartitions(List.of(topic)));
     }
 
     /// The result of an offset lookup.
@@ -477,6 +413,7 @@ public final class Admin implements AutoCloseable {
     @Internal
     public SortedMap<TopicPartition, DeleteRecordsResponse.Partition> deleteRecords(Map<TopicPartition, Long> before) {
         var found = new TreeMap<TopicPartition, DeleteRecordsResponse.Partition>();
+        var answers = new ArrayList<CompletableFuture<Response>>();
         byLeader(before.keySet()).forEach((leader, partitions) -> {
             var topics = new ArrayList<DeleteRecordsRequest.Topic>();
             for (TopicPartition each : partitions) {
@@ -485,13 +422,15 @@ public final class Admin implements AutoCloseable {
             }
             var request = DeleteRecordsRequest.DEFAULT
                     .withTopics(topics).withTimeoutMs((int) links.timeoutMs());
-            var answer = (DeleteRecordsResponse) links.await(askLeader(leader, partitions, request));
-            for (var topic : answer.topics()) {
+            answers.add(askLeader(leader, partitions, request));
+        });
+        for (var each : answers) {
+            for (var topic : ((DeleteRecordsResponse) links.await(each)).topics()) {
                 for (var row : topic.partitions()) {
                     found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
                 }
             }
-        });
+        }
         return found;
     }
 

@@ -1,11 +1,6 @@
 package moldau.client;
 
-import java.util.ArrayList;
 import java.util.List;
-import moldau.base.fault.Malformed;
-import moldau.client.engine.group.GroupBytes;
-import moldau.wire.message.ConsumerGroupDescribeResponse;
-import moldau.wire.message.DescribeGroupsResponse;
 
 /// A group as its coordinator describes it, with either group protocol.
 ///
@@ -38,79 +33,4 @@ public record GroupDescription(String group, Type type, String protocolType, Str
     public record Member(String id, String instance, String rack, String clientId, String host, Speaks speaks,
             int epoch, List<String> topics, String regex, List<TopicPartition> assigned,
             List<TopicPartition> target) {}
-
-    static GroupDescription of(DescribeGroupsResponse.Group group) {
-        var members = new ArrayList<Member>();
-        for (var each : group.members()) {
-            members.add(new Member(each.memberId(), orEmpty(each.groupInstanceId()), "", each.clientId(),
-                    each.clientHost(), Speaks.CLASSIC, UNKNOWN, subscribed(group, each), "", assigned(each),
-                    List.of()));
-        }
-        return new GroupDescription(group.groupId(), Type.CLASSIC, group.protocolType(), group.groupState(),
-                group.protocolData(), UNKNOWN, UNKNOWN, List.copyOf(members));
-    }
-
-    static GroupDescription of(ConsumerGroupDescribeResponse.Group group) {
-        var members = new ArrayList<Member>();
-        for (var each : group.members()) {
-            members.add(new Member(each.memberId(), orEmpty(each.instanceId()), orEmpty(each.rackId()),
-                    each.clientId(), each.clientHost(), speaks(each.memberType()), each.memberEpoch(),
-                    List.copyOf(each.subscribedTopicNames()), orEmpty(each.subscribedTopicRegex()),
-                    partitions(each.assignment()), partitions(each.targetAssignment())));
-        }
-        return new GroupDescription(group.groupId(), Type.CONSUMER, "consumer", group.groupState(),
-                group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), List.copyOf(members));
-    }
-
-    /// Its threads are consumers of what their active tasks read.
-    static GroupDescription of(StreamsGroups.Running running) {
-        var group = running.group();
-        var members = new ArrayList<Member>();
-        for (var each : group.members()) {
-            members.add(new Member(each.memberId(), orEmpty(each.instanceId()), orEmpty(each.rackId()),
-                    each.clientId(), each.clientHost(), Speaks.UNTOLD, each.memberEpoch(),
-                    running.partitions().keySet().stream().sorted().toList(), "",
-                    running.inputs(each.assignment()), running.inputs(each.targetAssignment())));
-        }
-        return new GroupDescription(group.groupId(), Type.CONSUMER, "streams", group.groupState(),
-                orEmpty(group.assignorName()), group.groupEpoch(), group.assignmentEpoch(), List.copyOf(members));
-    }
-
-    private static String orEmpty(String nullable) {
-        return nullable == null ? "" : nullable;
-    }
-
-    private static List<String> subscribed(DescribeGroupsResponse.Group group, DescribeGroupsResponse.Member member) {
-        if (!group.protocolType().equals("consumer") || member.memberMetadata().length == 0) return List.of();
-        try {
-            return List.copyOf(GroupBytes.subscription(member.memberId(), null, member.memberMetadata()).topics());
-        } catch (Malformed foreign) {
-            return List.of();
-        }
-    }
-
-    /// Nothing where a member's assignment is not Kafka's: groups need not be of consumers.
-    private static List<TopicPartition> assigned(DescribeGroupsResponse.Member member) {
-        try {
-            return GroupBytes.assignment(member.memberAssignment()).partitions();
-        } catch (Malformed foreign) {
-            return List.of();
-        }
-    }
-
-    private static Speaks speaks(byte memberType) {
-        return switch (memberType) {
-            case 0 -> Speaks.CLASSIC;
-            case 1 -> Speaks.CONSUMER;
-            default -> Speaks.UNTOLD;
-        };
-    }
-
-    private static List<TopicPartition> partitions(ConsumerGroupDescribeResponse.Assignment assignment) {
-        var all = new ArrayList<TopicPartition>();
-        for (var topic : assignment.topicPartitions()) {
-            for (int each : topic.partitions()) all.add(new TopicPartition(topic.topicName(), each));
-        }
-        return List.copyOf(all);
-    }
 }

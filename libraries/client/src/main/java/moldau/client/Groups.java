@@ -1,30 +1,33 @@
 package moldau.client;
 
+import static moldau.client.engine.admin.BulkOffsets.BY_NAME_MAX;
+
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.Internal;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.client.engine.group.GroupBytes;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.AlterShareGroupOffsetsResponse;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
-import moldau.wire.message.DeleteGroupsRequest;
-import moldau.wire.message.DeleteGroupsResponse;
 import moldau.wire.message.DeleteShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeGroupsRequest;
 import moldau.wire.message.DescribeGroupsResponse;
-import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
@@ -38,14 +41,10 @@ import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
-import moldau.wire.message.ShareGroupDescribeResponse;
-import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 
 /// Administers groups and their offsets. Every method blocks, as in [Admin].
 public final class Groups {
-    /// From the next version on topics go by id.
-    private static final short BY_NAME_MAX = 9;
     /// Groups whose offsets are asked for in one request.
     private static final int AT_ONCE = 500;
 
@@ -73,12 +72,14 @@ public final class Groups {
     @Internal
     public List<ListGroupsResponse.Group> list(List<String> states, List<String> types) {
         var found = new TreeMap<String, ListGroupsResponse.Group>();
-        for (Endpoint broker : links.brokers()) {
-            var request = ListGroupsRequest.DEFAULT.withStatesFilter(states).withTypesFilter(types);
-            var answer = (ListGroupsResponse) links.await(links.ask(broker, request));
+        var request = ListGroupsRequest.DEFAULT.withStatesFilter(states).withTypesFilter(types);
+        var asked = new LinkedHashMap<Endpoint, CompletableFuture<Response>>();
+        for (Endpoint broker : links.brokers()) asked.put(broker, links.ask(broker, request));
+        asked.forEach((broker, response) -> {
+            var answer = (ListGroupsResponse) links.await(response);
             Refused.check(answer.errorCode(), "groups of " + broker, null);
             for (var each : answer.groups()) found.put(each.groupId(), each);
-        }
+        });
         return List.copyOf(found.values());
     }
 
@@ -98,17 +99,13 @@ public final class Groups {
         Refused.check(listed.errorCode(), "groups of " + at, null);
         var all = new ArrayList<Progress>();
         var groups = new ArrayList<ListGroupsResponse.Group>();
+        var shared = new LinkedHashMap<String, ListGroupsResponse.Group>();
         for (ListGroupsResponse.Group each : listed.groups()) {
-            if (!each.groupType().equalsIgnoreCase("share")) {
-                groups.add(each);
-                continue;
-            }
-            try {
-                all.add(new Progress(each, shares().starts(each.groupId())));
-            } catch (Refused _) {
-                // As the others: it has gone meanwhile, or may not be seen.
-            }
+            if (each.groupType().equalsIgnoreCase("share")) shared.put(each.groupId(), each);
+            else groups.add(each);
         }
+        new BulkShareOffsets(links).starts(shared.keySet()).await().accepted()
+                .forEach((name, starts) -> all.add(new Progress(shared.get(name), starts)));
         for (int from = 0; from < groups.size(); from += AT_ONCE) {
             all.addAll(progressOf(at, groups.subList(from, Math.min(groups.size(), from + AT_ONCE))));
         }
@@ -126,19 +123,8 @@ public final class Groups {
         var answer = (OffsetFetchResponse) links.await(links.ask(at, request, BY_NAME_MAX));
         var found = new ArrayList<Progress>();
         for (OffsetFetchResponse.Group each : answer.groups()) {
-            if (each.errorCode() == Errors.NONE) found.add(new Progress(byName.get(each.groupId()), offsets(each)));
-        }
-        return found;
-    }
-
-    private static SortedMap<TopicPartition, Committed> offsets(OffsetFetchResponse.Group group) {
-        var found = new TreeMap<TopicPartition, Committed>();
-        for (var topic : group.topics()) {
-            for (var row : topic.partitions()) {
-                if (row.errorCode() != Errors.NONE || row.committedOffset() < 0) continue;
-                found.put(new TopicPartition(topic.name(), row.partitionIndex()), new Committed(
-                        row.committedOffset(), row.committedLeaderEpoch(), row.metadata()));
-            }
+            if (each.errorCode() != Errors.NONE) continue;
+            found.add(new Progress(byName.get(each.groupId()), BulkOffsets.committed(each)));
         }
         return found;
     }
@@ -168,20 +154,15 @@ public final class Groups {
             case "classic", "" -> {
                 var answer = links.await(links.ask(at, new DescribeGroupsRequest(names, false)));
                 yield ((DescribeGroupsResponse) answer).groups().stream()
-                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupDescription::of);
+                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupConversion::of);
             }
             case "consumer" -> {
                 var answer = links.await(links.ask(at, new ConsumerGroupDescribeRequest(names, false)));
                 yield ((ConsumerGroupDescribeResponse) answer).groups().stream()
-                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupDescription::of);
+                        .filter(each -> each.errorCode() == Errors.NONE).map(GroupConversion::of);
             }
-            case "streams" -> names.stream().flatMap(name -> {
-                try {
-                    return Stream.of(GroupDescription.of(streams().describe(name)));
-                } catch (Refused _) {
-                    return Stream.empty();
-                }
-            });
+            case "streams" -> new BulkGroups(links).running(names).accepted().values().stream()
+                    .map(each -> GroupConversion.of(each.value()));
             default -> Stream.empty();
         };
     }
@@ -203,7 +184,7 @@ public final class Groups {
         } catch (Refused refused) {
             if (refused.code() != Errors.GROUP_ID_NOT_FOUND) throw refused;
             try {
-                return GroupDescription.of(streams().describe(group));
+                return GroupConversion.of(streams().describe(group));
             } catch (Refused too) {
                 throw too.code() == Errors.GROUP_ID_NOT_FOUND || too.code() == Errors.UNSUPPORTED_VERSION
                         ? refused : too;
@@ -219,20 +200,13 @@ public final class Groups {
     /// Describes a group of consumers. It asks for a consumer group first and then for a classic group, as Apache
     /// Kafka's clients do.
     public Described describe(String group, boolean withOperations) {
-        try {
-            return describeConsumer(group, withOperations);
-        } catch (Refused refused) {
-            boolean isClassic = refused.code() == Errors.GROUP_ID_NOT_FOUND
-                    || refused.code() == Errors.UNSUPPORTED_VERSION;
-            if (!isClassic) throw refused;
-        }
-        return describeClassic(group, withOperations);
+        return new BulkGroups(links).describe(List.of(group), withOperations).await().get(group).value();
     }
 
     /// Describes a classic group, whatever its protocol type.
     public Described describeClassic(String group, boolean withOperations) {
         var found = classic(group, withOperations);
-        return new Described(GroupDescription.of(found), found.authorizedOperations());
+        return new Described(GroupConversion.of(found), found.authorizedOperations());
     }
 
     /// A member of a classic group, with its subscription and its assignment.
@@ -248,15 +222,7 @@ public final class Groups {
     ///
     /// @throws moldau.base.fault.Malformed if the members are not consumers
     public Participants participants(String group) {
-        var result = classic(group, false);
-        var all = new ArrayList<Participant>();
-        for (var each : result.members()) {
-            if (each.memberMetadata().length == 0) continue;
-            all.add(new Participant(each.clientId(), each.clientHost(), GroupBytes.subscription(
-                    each.memberId(), each.groupInstanceId(), each.memberMetadata()),
-                    GroupBytes.assignment(each.memberAssignment())));
-        }
-        return new Participants(result.groupState(), result.protocolData(), List.copyOf(all));
+        return GroupConversion.participants(classic(group, false));
     }
 
     /// Describes a classic group, with the raw metadata of its members.
@@ -264,19 +230,7 @@ public final class Groups {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
-        var request = new DescribeGroupsRequest(List.of(group), withOperations);
-        var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
-        var result = only(group, answer.groups(), DescribeGroupsResponse.Group::groupId);
-        Refused.check(result.errorCode(), "group " + group, result.errorMessage());
-        return result;
-    }
-
-    private Described describeConsumer(String group, boolean withOperations) {
-        var request = new ConsumerGroupDescribeRequest(List.of(group), withOperations);
-        var answer = ask(group, request, Short.MAX_VALUE, ConsumerGroupDescribeResponse.class);
-        var result = only(group, answer.groups(), ConsumerGroupDescribeResponse.Group::groupId);
-        Refused.check(result.errorCode(), "group " + group, result.errorMessage());
-        return new Described(GroupDescription.of(result), result.authorizedOperations());
+        return new BulkGroups(links).describeClassic(List.of(group), withOperations).await().get(group).value();
     }
 
     /// What an answer says of the one group that was asked for.
@@ -291,7 +245,7 @@ public final class Groups {
     public record Committed(long offset, int leaderEpoch, String metadata) {}
 
     public Map<TopicPartition, Committed> committed(String group) {
-        return committed(group, false, null);
+        return new BulkOffsets(links).committed(List.of(group)).await().get(group);
     }
 
     /// Returns a group's committed offsets, and waits for transactions that are committing offsets. It does not wait
@@ -305,58 +259,12 @@ public final class Groups {
     ///
     /// @param partitions null for all partitions that have a committed offset
     public Map<TopicPartition, Committed> committedStable(String group, Collection<TopicPartition> partitions) {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
-        while (true) {
-            try {
-                return committed(group, true, partitions == null ? null : byTopic(partitions));
-            } catch (Refused refused) {
-                boolean again = refused.code() == Errors.UNSTABLE_OFFSET_COMMIT && links.nowMs() < deadlineMs;
-                if (!again || !links.pause()) throw refused;
-            }
-        }
-    }
-
-    private static List<OffsetFetchRequest.GroupTopic> byTopic(Collection<TopicPartition> partitions) {
-        var indexes = new TreeMap<String, List<Integer>>();
-        for (TopicPartition each : partitions) {
-            indexes.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
-        }
-        return indexes.entrySet().stream().map(each -> OffsetFetchRequest.GroupTopic.DEFAULT
-                .withName(each.getKey()).withPartitionIndexes(each.getValue())).toList();
-    }
-
-    private Map<TopicPartition, Committed> committed(
-            String group, boolean isStable, List<OffsetFetchRequest.GroupTopic> topics) {
-        var request = OffsetFetchRequest.DEFAULT.withRequireStable(isStable)
-                .withGroups(List.of(OffsetFetchRequest.Group.DEFAULT.withGroupId(group).withTopics(topics)));
-        var answer = ask(group, request, BY_NAME_MAX, OffsetFetchResponse.class);
-        var result = only(group, answer.groups(), OffsetFetchResponse.Group::groupId);
-        Refused.check(result.errorCode(), "group " + group, null);
-        if (isStable) {
-            for (var topic : result.topics()) {
-                for (var row : topic.partitions()) {
-                    Refused.check(row.errorCode(), topic.name() + "-" + row.partitionIndex(), null);
-                }
-            }
-        }
-        return offsets(result);
+        return new BulkOffsets(links).committedStable(List.of(group), _ -> partitions).await().get(group);
     }
 
     /// Resets the offsets of a group that has no members.
     public void commit(String group, Map<TopicPartition, Long> offsets) {
-        var topics = new ArrayList<OffsetCommitRequest.Topic>();
-        offsets.forEach((partition, offset) -> topics.add(OffsetCommitRequest.Topic.DEFAULT
-                .withName(partition.topic())
-                .withPartitions(List.of(OffsetCommitRequest.Partition.DEFAULT
-                        .withPartitionIndex(partition.partition())
-                        .withCommittedOffset(offset)
-                        .withCommittedMetadata("")))));
-        var request = OffsetCommitRequest.DEFAULT.withGroupId(group).withTopics(topics);
-        for (var topic : ask(group, request, BY_NAME_MAX, OffsetCommitResponse.class).topics()) {
-            for (var row : topic.partitions()) {
-                Refused.check(row.errorCode(), topic.name() + "-" + row.partitionIndex(), null);
-            }
-        }
+        new BulkOffsets(links).commit(Map.of(group, offsets)).await().get(group);
     }
 
     /// Resets the offsets of a group that has no members, with their metadata.
@@ -432,10 +340,7 @@ public final class Groups {
     }
 
     public void delete(String group) {
-        var answer = ask(group, new DeleteGroupsRequest(List.of(group)), Short.MAX_VALUE,
-                DeleteGroupsResponse.class);
-        var result = only(group, answer.results(), DeleteGroupsResponse.Group::groupId);
-        Refused.check(result.errorCode(), "group " + group, null);
+        new BulkGroups(links).delete(List.of(group)).await().get(group);
     }
 
     /// Asks the coordinator, and again where that has moved or has only just begun.
@@ -453,30 +358,15 @@ public final class Groups {
                 if (isOver || links.coordinator(group).equals(at)) throw silent;
                 continue;
             }
-            boolean again = moves(error(answer)) && links.nowMs() < deadlineMs;
+            boolean again = BulkGroups.isCoordinatorMoving(error(answer)) && links.nowMs() < deadlineMs;
             if (!again || !links.pauseForNews(beganMs)) return answer;
         }
-    }
-
-    private static boolean moves(short error) {
-        return error == Errors.COORDINATOR_LOAD_IN_PROGRESS || error == Errors.COORDINATOR_NOT_AVAILABLE
-                || error == Errors.NOT_COORDINATOR;
     }
 
     /// What a coordinator that does not coordinate answers stands for all that was asked.
     private static short error(Response response) {
         return switch (response) {
-            case DescribeGroupsResponse it -> first(it.groups(), DescribeGroupsResponse.Group::errorCode);
-            case ConsumerGroupDescribeResponse it ->
-                    first(it.groups(), ConsumerGroupDescribeResponse.Group::errorCode);
-            case OffsetFetchResponse it -> first(it.groups(), OffsetFetchResponse.Group::errorCode);
-            case DeleteGroupsResponse it -> first(it.results(), DeleteGroupsResponse.Group::errorCode);
-            case ShareGroupDescribeResponse it -> first(it.groups(), ShareGroupDescribeResponse.Group::errorCode);
-            case DescribeShareGroupOffsetsResponse it ->
-                    first(it.groups(), DescribeShareGroupOffsetsResponse.Group::errorCode);
-            case AlterShareGroupOffsetsResponse it -> it.errorCode();
             case DeleteShareGroupOffsetsResponse it -> it.errorCode();
-            case StreamsGroupDescribeResponse it -> first(it.groups(), StreamsGroupDescribeResponse.Group::errorCode);
             case StreamsGroupHeartbeatResponse it -> it.errorCode();
             case OffsetDeleteResponse it -> it.errorCode();
             case LeaveGroupResponse it -> it.errorCode();

@@ -2,19 +2,18 @@ package moldau.client;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import moldau.base.Endpoint;
 import moldau.base.Internal;
+import moldau.client.common.TopicPartitionReplica;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
 import moldau.wire.message.AlterPartitionReassignmentsResponse;
-import moldau.wire.message.AlterReplicaLogDirsRequest;
-import moldau.wire.message.AlterReplicaLogDirsResponse;
-import moldau.wire.message.DescribeLogDirsRequest;
 import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.ElectLeadersResponse;
@@ -121,24 +120,11 @@ public final class Replicas {
     ///
     /// @param wanted the target directory of each replica
     public SortedMap<TopicPartition, Outcome> moveInside(int broker, Map<TopicPartition, String> wanted) {
-        var byDirectory = new TreeMap<String, TreeMap<String, List<Integer>>>();
-        wanted.forEach((each, directory) -> byDirectory.computeIfAbsent(directory, _ -> new TreeMap<>())
-                .computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition()));
-        var rows = new ArrayList<AlterReplicaLogDirsRequest.Dir>();
-        byDirectory.forEach((directory, byTopic) -> {
-            var topics = new ArrayList<AlterReplicaLogDirsRequest.Topic>();
-            byTopic.forEach((topic, indexes) -> topics.add(new AlterReplicaLogDirsRequest.Topic(topic, indexes)));
-            rows.add(new AlterReplicaLogDirsRequest.Dir(directory, topics));
-        });
-        var answer = (AlterReplicaLogDirsResponse) links.await(
-                links.ask(links.broker(broker), AlterReplicaLogDirsRequest.DEFAULT.withDirs(rows)));
+        var moves = new LinkedHashMap<TopicPartitionReplica, String>();
+        wanted.forEach((each, to) -> moves.put(new TopicPartitionReplica(each.topic(), each.partition(), broker), to));
         var found = new TreeMap<TopicPartition, Outcome>();
-        for (var topic : answer.results()) {
-            for (var row : topic.partitions()) {
-                found.put(new TopicPartition(topic.topicName(), row.partitionIndex()),
-                        Outcome.of(row.errorCode(), null));
-            }
-        }
+        new BulkLogDirs(links).move(moves).await().all().forEach((each, error) ->
+                found.put(new TopicPartition(each.topic(), each.partition()), Outcome.of(error, null)));
         return found;
     }
 
@@ -147,10 +133,6 @@ public final class Replicas {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public List<DescribeLogDirsResponse.LogDir> logDirs(int broker) {
-        Endpoint at = links.broker(broker);
-        var answer = (DescribeLogDirsResponse) links.await(
-                links.ask(at, DescribeLogDirsRequest.DEFAULT.withTopics(null)));
-        Refused.check(answer.errorCode(), "broker " + broker, null);
-        return answer.results();
+        return new BulkLogDirs(links).describe(List.of(broker)).await().get(broker);
     }
 }

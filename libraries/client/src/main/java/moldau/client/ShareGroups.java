@@ -8,20 +8,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import moldau.base.Internal;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.TopicRows;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
-import moldau.wire.message.AlterShareGroupOffsetsResponse;
 import moldau.wire.message.DeleteShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteShareGroupOffsetsResponse;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
-import moldau.wire.message.Request;
-import moldau.wire.message.Response;
-import moldau.wire.message.ShareGroupDescribeRequest;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
 /// Administers share groups (KIP-932). Every method blocks, as in [Admin]. Use [Groups] to list and delete them.
@@ -52,11 +49,7 @@ public final class ShareGroups {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public ShareGroupDescribeResponse.Group describe(String group, boolean withOperations) {
-        var answer = callCoordinator(group, new ShareGroupDescribeRequest(List.of(group), withOperations),
-                ShareGroupDescribeResponse.class);
-        var found = Groups.only(group, answer.groups(), ShareGroupDescribeResponse.Group::groupId);
-        Refused.check(found.errorCode(), "group " + group, found.errorMessage());
-        return found;
+        return new BulkGroups(links).describeShare(List.of(group), withOperations).await().get(group).value();
     }
 
     /// Describes a group that may be of another type, in a cluster that may not support share groups.
@@ -90,10 +83,7 @@ public final class ShareGroups {
     ///
     /// @param wanted null for all partitions in which the group has a start offset
     public SortedMap<TopicPartition, Standing> offsets(String group, Collection<TopicPartition> wanted) {
-        var all = new TreeMap<TopicPartition, Standing>();
-        rows(group, wanted, false).forEach((partition, row) ->
-                all.put(partition, new Standing(row.startOffset(), row.leaderEpoch(), row.lag(), row.redeliveries())));
-        return all;
+        return new BulkShareOffsets(links).offsets(List.of(group), _ -> wanted).await().get(group);
     }
 
     /// As [#offsets] for all partitions, with the state of single records where the brokers are Moldau's.
@@ -101,29 +91,7 @@ public final class ShareGroups {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public SortedMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> states(String group) {
-        return rows(group, null, true);
-    }
-
-    private SortedMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> rows(
-            String group, Collection<TopicPartition> wanted, boolean withState) {
-        var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(group,
-                wanted == null ? null : byTopic(wanted, TopicPartition::partition,
-                        DescribeShareGroupOffsetsRequest.Topic::new), withState)));
-        var found = Groups.only(group,
-                callCoordinator(group, request, DescribeShareGroupOffsetsResponse.class).groups(),
-                DescribeShareGroupOffsetsResponse.Group::groupId);
-        Refused.check(found.errorCode(), "group " + group, found.errorMessage());
-        var all = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
-        for (var topic : found.topics()) {
-            for (var row : topic.partitions()) {
-                var partition = new TopicPartition(topic.topicName(), row.partitionIndex());
-                short error = row.errorCode();
-                if (error == Errors.TOPIC_AUTHORIZATION_FAILED || error == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
-                Refused.check(error, partition.toString(), row.errorMessage());
-                all.put(partition, row);
-            }
-        }
-        return all;
+        return new BulkShareOffsets(links).states(List.of(group)).await().get(group);
     }
 
     /// Asks the partitions' leaders how many of a group's jobs are due. A partition is left out, or has -1 due jobs,
@@ -135,8 +103,8 @@ public final class ShareGroups {
             String group, Collection<TopicPartition> wanted) {
         var rows = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
         var asked = byLeader(new TreeSet<>(wanted)).entrySet().stream().map(each -> {
-            var topics =
-                    byTopic(each.getValue(), TopicPartition::partition, DescribeShareGroupOffsetsRequest.Topic::new);
+            var topics = TopicRows.of(
+                    each.getValue(), TopicPartition::partition, DescribeShareGroupOffsetsRequest.Topic::new);
             return links.ask(links.broker(each.getKey()), new DescribeShareGroupOffsetsRequest(
                     List.of(new DescribeShareGroupOffsetsRequest.Group(group, topics).withCountDue(true))));
         }).toList();
@@ -168,21 +136,14 @@ public final class ShareGroups {
 
     /// Returns a group's start offsets in the form of committed offsets.
     public SortedMap<TopicPartition, Groups.Committed> starts(String group) {
-        var starts = new TreeMap<TopicPartition, Groups.Committed>();
-        offsets(group, null).forEach((each, it) -> {
-            if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
-        });
-        return starts;
+        return new BulkShareOffsets(links).starts(List.of(group)).await().get(group);
     }
 
     /// Resets the start offsets of a group that has no members. The state of single records is discarded.
     ///
     /// @return the error of each partition that failed
     public SortedMap<TopicPartition, Refused> alterOffsets(String group, Map<TopicPartition, Long> starts) {
-        var rows = new TreeMap<TopicPartition, AlterShareGroupOffsetsRequest.Partition>();
-        starts.forEach((each, start) ->
-                rows.put(each, new AlterShareGroupOffsetsRequest.Partition(each.partition(), start)));
-        return alterStates(group, rows);
+        return new BulkShareOffsets(links).alterOffsets(Map.of(group, starts)).await().get(group);
     }
 
     /// As [#alterOffsets], with states that [#states] has returned. That takes `Alter` on the cluster.
@@ -191,19 +152,7 @@ public final class ShareGroups {
     @Internal
     public SortedMap<TopicPartition, Refused> alterStates(
             String group, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition> rows) {
-        var request = new AlterShareGroupOffsetsRequest(
-                group, byTopic(rows.keySet(), rows::get, AlterShareGroupOffsetsRequest.Topic::new));
-        var answer = callCoordinator(group, request, AlterShareGroupOffsetsResponse.class);
-        Refused.check(answer.errorCode(), "group " + group, answer.errorMessage());
-        var refusals = new TreeMap<TopicPartition, Refused>();
-        for (var topic : answer.responses()) {
-            for (var row : topic.partitions()) {
-                if (row.errorCode() == Errors.NONE) continue;
-                var partition = new TopicPartition(topic.topicName(), row.partitionIndex());
-                refusals.put(partition, new Refused(row.errorCode(), partition.toString(), row.errorMessage()));
-            }
-        }
-        return refusals;
+        return new BulkShareOffsets(links).alterStates(Map.of(group, rows)).await().get(group);
     }
 
     /// Deletes the offsets of these topics from a group that has no members.
@@ -212,7 +161,7 @@ public final class ShareGroups {
     public SortedMap<String, Refused> deleteOffsets(String group, Collection<String> topics) {
         var request = new DeleteShareGroupOffsetsRequest(
                 group, topics.stream().map(DeleteShareGroupOffsetsRequest.Topic::new).toList());
-        var answer = callCoordinator(group, request, DeleteShareGroupOffsetsResponse.class);
+        var answer = groups.ask(group, request, Short.MAX_VALUE, DeleteShareGroupOffsetsResponse.class);
         Refused.check(answer.errorCode(), "group " + group, answer.errorMessage());
         var refusals = new TreeMap<String, Refused>();
         for (var row : answer.responses()) {
@@ -220,18 +169,5 @@ public final class ShareGroups {
             refusals.put(row.topicName(), new Refused(row.errorCode(), "topic " + row.topicName(), row.errorMessage()));
         }
         return refusals;
-    }
-
-    private <A extends Response> A callCoordinator(String group, Request request, Class<A> type) {
-        return groups.ask(group, request, Short.MAX_VALUE, type);
-    }
-
-    private static <P, T> List<T> byTopic(
-            Collection<TopicPartition> all, Function<TopicPartition, P> partition,
-                    BiFunction<String, List<P>, T> topic) {
-        var rows = new TreeMap<String, List<P>>();
-        for (TopicPartition each : all) rows.computeIfAbsent(each.topic(),
-                _ -> new ArrayList<>()).add(partition.apply(each));
-        return rows.entrySet().stream().map(each -> topic.apply(each.getKey(), each.getValue())).toList();
     }
 }

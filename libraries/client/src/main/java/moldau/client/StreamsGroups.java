@@ -1,14 +1,13 @@
 package moldau.client;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import moldau.base.Internal;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.client.net.Links;
-import moldau.wire.message.StreamsGroupDescribeRequest;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupDescribeResponse.Subtopology;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
@@ -41,7 +40,7 @@ public final class StreamsGroups {
             var inputs = new TreeSet<TopicPartition>();
             for (Subtopology each : subtopologies()) {
                 if (!each.subtopologyId().equals(subtopology)) continue;
-                for (String topic : topics(each)) {
+                for (String topic : GroupConversion.inputTopics(each)) {
                     if (partition < partitions.getOrDefault(topic, 0)) inputs.add(new TopicPartition(topic, partition));
                 }
             }
@@ -62,25 +61,12 @@ public final class StreamsGroups {
     ///
     /// @throws Refused with `GROUP_ID_NOT_FOUND` if there is no streams group of that name
     public Running describe(String group) {
-        var request = StreamsGroupDescribeRequest.DEFAULT.withGroupIds(List.of(group));
-        var answer = groups.ask(group, request, Short.MAX_VALUE, StreamsGroupDescribeResponse.class);
-        var found = Groups.only(group, answer.groups(), StreamsGroupDescribeResponse.Group::groupId);
-        Refused.check(found.errorCode(), "group " + group, found.errorMessage());
-        List<String> read = subtopologies(found).stream().flatMap(each -> topics(each).stream()).toList();
-        var partitions = new HashMap<String, Integer>();
-        for (var each : links.metadata(read, false).topics()) partitions.put(each.name(), each.partitions().size());
-        return new Running(found, partitions);
+        return new BulkGroups(links).running(List.of(group)).get(group).value();
     }
 
     private static List<Subtopology> subtopologies(StreamsGroupDescribeResponse.Group group) {
         return group.topology() == null || group.topology().subtopologies() == null
                 ? List.of() : group.topology().subtopologies();
-    }
-
-    private static List<String> topics(Subtopology subtopology) {
-        var topics = new ArrayList<>(subtopology.sourceTopics());
-        for (var each : subtopology.repartitionSourceTopics()) topics.add(each.name());
-        return topics;
     }
 
     /// Removes a member by sending a leaving heartbeat on its behalf, which is the only way out of a streams group. The

@@ -1,22 +1,20 @@
 package moldau.client;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
-import moldau.base.Endpoint;
 import moldau.base.Internal;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkTransactions;
+import moldau.client.engine.admin.NotReady;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.DescribeProducersRequest;
 import moldau.wire.message.DescribeProducersResponse;
-import moldau.wire.message.DescribeTransactionsRequest;
 import moldau.wire.message.DescribeTransactionsResponse;
-import moldau.wire.message.FindCoordinatorRequest;
-import moldau.wire.message.FindCoordinatorResponse;
-import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.ListTransactionsRequest;
 import moldau.wire.message.ListTransactionsResponse;
@@ -28,9 +26,6 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 public final class TransactionStates {
     /// Stands for the partition's leader in [#producers].
     public static final int LEADER = -1;
-    private static final byte TRANSACTION = 1;
-    /// The transaction timeout that [#terminate] sets. It applies until the id's next producer sets its own.
-    private static final int NEXT_TIMEOUT_MS = 30_000;
 
     private final Links links;
 
@@ -50,18 +45,13 @@ public final class TransactionStates {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public List<Listed> list(ListTransactionsRequest request) {
-        var found = new TreeMap<Integer, TreeMap<String, Listed>>();
-        for (MetadataResponse.Broker broker : links.metadata(List.of(), false).brokers()) {
-            var at = new Endpoint(broker.host(), broker.port());
-            var answer = untilReady(() -> (ListTransactionsResponse) links.await(links.ask(at, request)),
-                    ListTransactionsResponse::errorCode);
-            Refused.check(answer.errorCode(), "transactions of broker " + broker.nodeId(), null);
-            for (var each : answer.transactionStates()) {
-                found.computeIfAbsent(broker.nodeId(), _ -> new TreeMap<>())
-                        .put(each.transactionalId(), new Listed(broker.nodeId(), each));
-            }
-        }
-        return found.values().stream().flatMap(each -> each.values().stream()).toList();
+        var brokers = links.metadata(List.of(), false).brokers().stream().map(each -> each.nodeId()).sorted().toList();
+        return BulkCall.toBrokers(links, brokers, request, ListTransactionsResponse.class).map((broker, answer) -> {
+            NotReady.check(answer.errorCode(), "transactions of broker " + broker, null);
+            return answer.transactionStates().stream()
+                    .sorted(Comparator.comparing(ListTransactionsResponse.Transaction::transactionalId))
+                    .map(each -> new Listed(broker, each)).toList();
+        }).await().all().values().stream().flatMap(List::stream).toList();
     }
 
     /// The state of a transactional id, and the broker that coordinates it.
@@ -81,13 +71,12 @@ public final class TransactionStates {
     public Map<Long, Described> known(Collection<Long> producerIds) {
         Map<Long, Described> known = new TreeMap<>();
         if (producerIds.isEmpty()) return known;
+        var listed = new TreeMap<String, Long>();
         for (Listed each : list(ListTransactionsRequest.DEFAULT.withProducerIdFilters(List.copyOf(producerIds)))) {
-            try {
-                known.put(each.transaction().producerId(), describe(each.transaction().transactionalId()));
-            } catch (Refused gone) {
-                if (gone.code() != Errors.TRANSACTIONAL_ID_NOT_FOUND) throw gone;
-            }
+            listed.put(each.transaction().transactionalId(), each.transaction().producerId());
         }
+        new BulkTransactions(links).describe(listed.keySet()).await().allExcept(Errors.TRANSACTIONAL_ID_NOT_FOUND)
+                .forEach((id, described) -> known.put(listed.get(id), described));
         return known;
     }
 
@@ -95,15 +84,7 @@ public final class TransactionStates {
     ///
     /// @throws Refused with `TRANSACTIONAL_ID_NOT_FOUND` if it does not exist
     public Described describe(String transactionalId) {
-        var request = DescribeTransactionsRequest.DEFAULT.withTransactionalIds(List.of(transactionalId));
-        var coordinator = new FindCoordinatorResponse.Coordinator[1];
-        var answer = untilReady(() -> {
-            coordinator[0] = coordinator(transactionalId);
-            return ((DescribeTransactionsResponse) links.await(links.ask(at(coordinator[0]), request)))
-                    .transactionStates().getFirst();
-        }, DescribeTransactionsResponse.Transaction::errorCode);
-        Refused.check(answer.errorCode(), "transactional id " + transactionalId, null);
-        return new Described(coordinator[0].nodeId(), answer);
+        return new BulkTransactions(links).describe(List.of(transactionalId)).await().get(transactionalId);
     }
 
     /// Returns the producers that a partition remembers, sorted by id.
@@ -112,16 +93,9 @@ public final class TransactionStates {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public List<DescribeProducersResponse.Producer> producers(TopicPartition partition, int broker) {
-        var request = new DescribeProducersRequest(List.of(new DescribeProducersRequest.Topic(
-                partition.topic(), List.of(partition.partition()))));
-        var answer = untilReady(() -> ((DescribeProducersResponse) links.await(
-                        links.ask(links.broker(broker == LEADER ? leader(partition) : broker), request)))
-                        .topics().getFirst().partitions().getFirst(),
-                // The request is not retried if the caller chose the broker, because a broker without a replica will
-                // not get one by waiting.
-                each -> broker == LEADER ? each.errorCode() : Errors.NONE);
-        Refused.check(answer.errorCode(), partition.toString(), answer.errorMessage());
-        return answer.activeProducers();
+        // A leader that is missing is reported at once, and not waited for.
+        if (broker == LEADER) leader(partition);
+        return new BulkTransactions(links).producers(List.of(partition), broker).await().get(partition);
     }
 
     /// Writes an abort marker into one partition, without involving the coordinator. Use it only for a hanging
@@ -145,12 +119,7 @@ public final class TransactionStates {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public InitProducerIdResponse terminate(String transactionalId) {
-        var request = InitProducerIdRequest.DEFAULT.withTransactionalId(transactionalId)
-                .withTransactionTimeoutMs(NEXT_TIMEOUT_MS);
-        var answer = untilReady(() -> (InitProducerIdResponse) links.await(
-                links.ask(at(coordinator(transactionalId)), request)), InitProducerIdResponse::errorCode);
-        Refused.check(answer.errorCode(), "transactional id " + transactionalId, null);
-        return answer;
+        return new BulkTransactions(links).fence(List.of(transactionalId)).await().get(transactionalId);
     }
 
     /// Repeats the request while its response has a retriable error, until the timeout.
@@ -172,18 +141,5 @@ public final class TransactionStates {
             return each.leaderId();
         }
         throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, partition.toString(), null);
-    }
-
-    private FindCoordinatorResponse.Coordinator coordinator(String transactionalId) {
-        var request = FindCoordinatorRequest.DEFAULT.withKeyType(TRANSACTION)
-                .withCoordinatorKeys(List.of(transactionalId));
-        var it = untilReady(() -> links.askAny(request, FindCoordinatorResponse.class).coordinators().getFirst(),
-                FindCoordinatorResponse.Coordinator::errorCode);
-        Refused.check(it.errorCode(), "transactional id " + transactionalId, it.errorMessage());
-        return it;
-    }
-
-    private static Endpoint at(FindCoordinatorResponse.Coordinator coordinator) {
-        return new Endpoint(coordinator.host(), coordinator.port());
     }
 }

@@ -1,12 +1,12 @@
 package moldau.client;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Internal;
 import moldau.base.settings.Secret;
+import moldau.client.engine.admin.BulkUsers;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
@@ -18,8 +18,6 @@ import moldau.wire.message.DescribeUserScramCredentialsResponse;
 /// Administers SCRAM users (KIP-554). Only salted hashes are sent, and passwords never leave this process. Every method
 /// blocks, as in [Admin].
 public final class Users {
-    private static final int SALT_BYTES = 26;
-
     private final Links links;
 
     Users(Links links) {
@@ -32,11 +30,7 @@ public final class Users {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public void set(String user, ScramMechanism mechanism, int iterations, Secret password) {
-        byte[] salt = new byte[SALT_BYTES];
-        new SecureRandom().nextBytes(salt);
-        var upsertion = new AlterUserScramCredentialsRequest.Upsertion(user, mechanism.code(), iterations, salt,
-                mechanism.salted(password.reveal(), salt, iterations));
-        alter(AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(upsertion)));
+        alter(BulkUsers.upsertion(user, mechanism, iterations, password));
     }
 
     /// Removes a user's credential for one mechanism.
@@ -45,8 +39,7 @@ public final class Users {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public void remove(String user, ScramMechanism mechanism) {
-        alter(AlterUserScramCredentialsRequest.DEFAULT.withDeletions(List.of(
-                new AlterUserScramCredentialsRequest.Deletion(user, mechanism.code()))));
+        alter(BulkUsers.deletion(user, mechanism));
     }
 
     /// Sends a prepared request, which holds salted hashes instead of passwords.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import moldau.client.GroupDescription.Speaks;
 import moldau.client.GroupDescription.Type;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
@@ -25,7 +26,7 @@ class GroupDescriptionTest {
                 .withSubscribedTopicRegex("a.*");
         var untold = upgraded.withMemberType((byte) -1);
 
-        var found = GroupDescription.of(ConsumerGroupDescribeResponse.Group.DEFAULT.withGroupId("g")
+        var found = GroupConversion.of(ConsumerGroupDescribeResponse.Group.DEFAULT.withGroupId("g")
                 .withGroupState("Reconciling").withGroupEpoch(4).withAssignmentEpoch(3).withAssignorName("range")
                 .withMembers(List.of(upgraded, member, untold)));
 
@@ -45,7 +46,7 @@ class GroupDescriptionTest {
         var connect = DescribeGroupsResponse.Member.DEFAULT.withMemberId("w").withGroupInstanceId("i")
                 .withMemberAssignment(new byte[] {-1, -1, 0});
 
-        var found = GroupDescription.of(DescribeGroupsResponse.Group.DEFAULT.withGroupId("g")
+        var found = GroupConversion.of(DescribeGroupsResponse.Group.DEFAULT.withGroupId("g")
                 .withGroupState("Stable").withProtocolType("connect").withProtocolData("sessioned")
                 .withMembers(List.of(consumer, connect)));
 

@@ -10,6 +10,7 @@ import moldau.client.common.acl.AclBindingFilter;
 import moldau.client.common.security.auth.KafkaPrincipal;
 import moldau.client.common.security.token.delegation.DelegationToken;
 import moldau.client.common.security.token.delegation.TokenInformation;
+import moldau.client.engine.admin.BulkUsers;
 import moldau.wire.message.CreateDelegationTokenRequest;
 import moldau.wire.message.CreateDelegationTokenResponse;
 import moldau.wire.message.DescribeDelegationTokenRequest;
@@ -49,10 +50,8 @@ final class AccessCalls {
             List<UserScramCredentialAlteration> alterations, AlterUserScramCredentialsOptions options) {
         var byUser = new LinkedHashMap<String, List<UserScramCredentialAlteration>>();
         for (var each : alterations) byUser.computeIfAbsent(each.user(), _ -> new ArrayList<>()).add(each);
-        return new AlterUserScramCredentialsResult(runner.one(options, byUser.keySet(), user -> {
-            engine.users().alter(UserViews.request(byUser.get(user)));
-            return null;
-        }));
+        return new AlterUserScramCredentialsResult(runner.bulk(options, new BulkUsers(engine.links())
+                .alterCredentials(byUser.keySet(), user -> UserViews.request(byUser.get(user)))));
     }
 
     DescribeUserScramCredentialsResult describeUserScramCredentials(

@@ -3,17 +3,13 @@ package moldau.client.admin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -25,20 +21,18 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.client.Refused;
-import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
-import moldau.client.common.errors.UnknownServerException;
 import moldau.client.engine.ClosingStep;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.NotReady;
 import moldau.client.net.CallerRetries;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.MetadataResponse;
 
 /// Runs the calls of one [Admin]. A call waits for its turn in [CallOrder] and for its retries without a thread. Each
 /// attempt borrows one from a pool. The engine's exceptions are converted to those of Kafka's API.
@@ -64,8 +58,8 @@ final class CallRunner {
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
             TimeUnit.SECONDS, new SynchronousQueue<>(), threads,
             (afterClose, _) -> threads.newThread(afterClose).start());
-    /// The first thread of each call comes from a limit of its own. The keys of two calls can take all further threads
-    /// while their broker is down.
+    /// The first thread of each call comes from a limit of its own. The parts of two calls can take all further
+    /// threads while their broker is down.
     private final CallThreads firstThreads;
     private final CallThreads furtherThreads;
     private final Set<Step<?>> underWay = ConcurrentHashMap.newKeySet();
@@ -79,7 +73,7 @@ final class CallRunner {
         this(links, retries, CallThreads.RUNNING_MAX, new CallTimer.OnOwnThread());
     }
 
-    /// @param threadsMax how many keys of one call are worked on at once
+    /// @param threadsMax how many parts of one call are worked on at once
     CallRunner(Links links, int retries, int threadsMax, CallTimer timer) {
         this.timer = timer;
         this.order = new CallOrder(timer);
@@ -126,41 +120,16 @@ final class CallRunner {
         return futures;
     }
 
-    /// Runs a separate request for each key.
-    <K, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
+    /// Runs a call in rounds. However many of its keys have to wait, a round takes one thread, until it has been sent.
+    <K, V> Map<K, KafkaFuture<V>> bulk(AbstractOptions<?> options, BulkCall<K, V> bulk) {
+        var futures = new LinkedHashMap<K, KafkaFuture<V>>();
+        if (bulk.parts().isEmpty()) return futures;
         var call = new Call(options);
-        return call.submitEach(call.start, keys, question);
-    }
-
-    /// Runs a separate request for each entry. The map is read at once, so the caller may change it afterwards.
-    <K, W, V> Map<K, KafkaFuture<V>> one(AbstractOptions<?> options, Map<K, W> wishes, BiFunction<K, W, V> question) {
-        var copy = new LinkedHashMap<>(wishes);
-        return one(options, copy.keySet(), key -> question.apply(key, copy.get(key)));
-    }
-
-    /// Asks the leaders of partitions. However many of them have to wait, the call takes one thread, for metadata.
-    <V> Map<TopicPartition, KafkaFuture<V>> ofLeaders(
-            AbstractOptions<?> options, Collection<TopicPartition> partitions, LeaderRequests<?, V> requests) {
-        if (partitions.isEmpty()) return new LinkedHashMap<>();
-        return new LeaderRounds<>(new Call(options), requests).submit(partitions);
-    }
-
-    /// Runs one request for all entries. An entry that gets a retriable error is retried in a request of its own.
-    ///
-    /// @param request sends a request for the given entries, and returns each entry's part of the response
-    /// @param answer converts a part to the entry's result, or throws its error
-    <K, W, P, V> Map<K, KafkaFuture<V>> together(AbstractOptions<?> options, Map<K, W> wishes,
-            Function<Map<K, W>, Map<K, P>> request, BiFunction<K, P, V> answer) {
-        if (wishes.isEmpty()) return new LinkedHashMap<>();
-        Set<K> read = Collections.synchronizedSet(new HashSet<>());
-        var call = new Call(options);
-        CompletableFuture<Map<K, P>> first = call.step(() -> request.apply(wishes));
-        return call.submitEach(first, wishes.keySet(), key -> {
-            W wish = wishes.get(key);
-            P part = (read.add(key) ? first.join() : request.apply(Collections.singletonMap(key, wish))).get(key);
-            if (part == null) throw new UnknownServerException("The response does not mention " + key + ".");
-            return answer.apply(key, part);
-        });
+        List<Rounds<K, V>> parts = bulk.parts().stream().map(keys -> new Rounds<>(call, bulk.round(), keys)).toList();
+        for (var part : parts) part.steps.forEach((key, step) -> futures.put(key, forProgram(step.answer)));
+        call.start.thenRun(() -> parts.forEach(Rounds::next));
+        call.submit(futures.keySet());
+        return futures;
     }
 
     /// One call of the program. It consists of one step, or of one for each key.
@@ -169,8 +138,6 @@ final class CallRunner {
         final CompletableFuture<Void> start = new CompletableFuture<>();
         final CompletableFuture<Void> end = new CompletableFuture<>();
         final AbstractOptions<?> options;
-        /// The latest step that looks for leaders on behalf of the others; null if there is none.
-        volatile Step<?> lookup;
         final int timeoutMs;
         final long beganMs = links.nowMs();
         private final List<Step<?>> steps = new ArrayList<>();
@@ -189,20 +156,6 @@ final class CallRunner {
             steps.add(step);
             start.thenRun(step::schedule);
             return step.answer;
-        }
-
-        <K, V> Map<K, KafkaFuture<V>> submitEach(
-                CompletableFuture<?> after, Collection<K> keys, Function<K, V> question) {
-            var futures = new LinkedHashMap<K, KafkaFuture<V>>();
-            List<Step<V>> ofKeys = new ArrayList<>();
-            for (K key : new LinkedHashSet<>(keys)) {
-                ofKeys.add(new Step<>(this, () -> question.apply(key)));
-                futures.put(key, forProgram(ofKeys.getLast().answer));
-            }
-            steps.addAll(ofKeys);
-            after.whenComplete((_, _) -> ofKeys.forEach(Step::schedule));
-            submit(keys);
-            return futures;
         }
 
         /// Runs an attempt on whichever kind of thread is free sooner.
@@ -249,68 +202,52 @@ final class CallRunner {
         }
     }
 
-    /// A call to the leaders of partitions. Each round looks up and asks all partitions that are due by then.
-    private final class LeaderRounds<V> {
-
+    /// One part of a [BulkCall]. Each round asks about all of its keys that are due by then.
+    private final class Rounds<K, V> {
         private final Call call;
-        private final LeaderRequests<?, V> requests;
-        private final Map<TopicPartition, Step<V>> steps = new LinkedHashMap<>();
-        private final List<TopicPartition> due = new ArrayList<>();
+        private final BulkCall.Round<K, V> round;
+        private final Map<K, Step<V>> steps = new LinkedHashMap<>();
+        private final List<K> due;
         private int rounds;
 
-        LeaderRounds(Call call, LeaderRequests<?, V> requests) {
+        Rounds(Call call, BulkCall.Round<K, V> round, List<K> keys) {
             this.call = call;
-            this.requests = requests;
-        }
-
-        Map<TopicPartition, KafkaFuture<V>> submit(Collection<TopicPartition> partitions) {
-            var futures = new LinkedHashMap<TopicPartition, KafkaFuture<V>>();
-            for (TopicPartition each : partitions) steps.put(each, new Step<>(call, null));
-            steps.forEach((partition, step) -> futures.put(partition, forProgram(step.answer)));
+            this.round = round;
+            this.due = new ArrayList<>(keys);
+            for (K key : keys) steps.put(key, new Step<>(call, null));
             call.steps.addAll(steps.values());
-            due.addAll(steps.keySet());
-            call.start.thenRun(this::lookUp);
-            call.submit(partitions);
-            return futures;
         }
 
-        private void lookUp() {
-            List<TopicPartition> partitions;
+        void next() {
+            List<K> keys;
             synchronized (this) {
-                partitions = undecided(due);
+                keys = due.stream().filter(each -> !steps.get(each).decided.isDone()).toList();
                 due.clear();
+                if (keys.isEmpty()) return;
                 if (rounds++ > 0) links.seekNews(call.beganMs);
             }
-            var lookup = new Step<>(call,
-                    () -> links.metadata(partitions.stream().map(TopicPartition::topic).distinct().toList(), false));
-            call.lookup = lookup;
-            lookup.answer.thenAccept(cluster -> ask(cluster, undecided(partitions))).exceptionally(why -> {
-                for (TopicPartition each : partitions) decide(steps.get(each), null, why);
-                return null;
+            var sending = new Step<>(call, () -> round.send(keys));
+            for (K key : keys) steps.get(key).sending = sending;
+            sending.answer.whenComplete((results, failure) -> {
+                for (K key : keys) {
+                    if (failure != null) decide(steps.get(key), null, failure);
+                    else results.get(key).whenComplete((found, why) -> settle(key, found, BulkCall.unwrapped(why)));
+                }
             });
-            call.end.applyToEither(lookup.decided, _ -> lookup.stop());
-            lookup.schedule();
+            call.end.applyToEither(sending.decided, _ -> sending.stop());
+            sending.schedule();
         }
 
-        private List<TopicPartition> undecided(List<TopicPartition> partitions) {
-            return partitions.stream().filter(each -> !steps.get(each).decided.isDone()).toList();
-        }
-
-        private void ask(MetadataResponse cluster, List<TopicPartition> partitions) {
-            requests.send(links, cluster, partitions).forEach((partition, result) -> result.whenComplete(
-                    (found, why) -> settle(partition, found, unwrapped(why))));
-        }
-
-        private void settle(TopicPartition partition, V found, Throwable why) {
-            Step<V> step = steps.get(partition);
-            boolean isNotReady = why instanceof LeaderRequests.LeaderNotReady;
-            if (step.isRetried(isNotReady ? why.getCause() : why, isNotReady)) askAgain(partition);
+        private void settle(K key, V found, Throwable why) {
+            Step<V> step = steps.get(key);
+            boolean isNotReady = why instanceof NotReady;
+            if (step.isRetried(isNotReady ? why.getCause() : why, isNotReady)) askAgain(key);
             else decide(step, found, why);
         }
 
-        private synchronized void askAgain(TopicPartition partition) {
-            if (due.isEmpty()) afterBackoff(rounds, this::lookUp);
-            due.add(partition);
+        private synchronized void askAgain(K key) {
+            if (due.isEmpty()) afterBackoff(rounds, this::next);
+            due.add(key);
         }
 
         private void decide(Step<V> step, V found, Throwable why) {
@@ -325,6 +262,8 @@ final class CallRunner {
         /// Completes before the answer, because the program's callbacks may wait for a later call.
         final CompletableFuture<Void> decided = new CompletableFuture<>();
         final CountDownLatch told = new CountDownLatch(1);
+        /// The step that sends the latest round for this key; null if there is none.
+        volatile Step<?> sending;
         private volatile RuntimeException lastFailure;
         private final Call call;
         private final Supplier<A> question;
@@ -333,7 +272,7 @@ final class CallRunner {
         private int attempts;
         private int failures;
 
-        /// @param question null if [LeaderRounds] finds the result
+        /// @param question null if [Rounds] finds the result
         Step(Call call, Supplier<A> question) {
             this.engineRetries = new CallerRetries(call.beganMs);
             this.call = call;
@@ -375,11 +314,13 @@ final class CallRunner {
         }
 
         RuntimeException lastFailure() {
-            return lastFailure != null || call.lookup == null ? lastFailure : call.lookup.lastFailure;
+            return lastFailure != null || sending == null ? lastFailure : sending.lastFailure;
         }
 
         /// @return false if the step has its result already
         boolean stop() {
+            // A change must not be sent once its call has ended, because the next change of its subject may start.
+            if (sending != null) sending.stop();
             if (!decided.complete(null)) return false;
             if (attempt != null) attempt.cancel(true);
             return true;
@@ -475,12 +416,8 @@ final class CallRunner {
         return KafkaFuture.of(answer.exceptionallyCompose(why -> CompletableFuture.failedFuture(translated(why))));
     }
 
-    private static Throwable unwrapped(Throwable why) {
-        return why instanceof CompletionException && why.getCause() != null ? unwrapped(why.getCause()) : why;
-    }
-
     private static Throwable translated(Throwable why) {
-        return switch (unwrapped(why)) {
+        return switch (BulkCall.unwrapped(why)) {
             case Refused refused -> Translation.of(refused);
             case Unreachable silent -> Translation.of(silent);
             case Throwable other -> other;

@@ -15,8 +15,9 @@ import moldau.client.common.quota.ClientQuotaAlteration;
 import moldau.client.common.quota.ClientQuotaEntity;
 import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.common.quota.ClientQuotaFilterComponent;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkUsers;
 import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.DescribeClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasResponse;
 import moldau.wire.message.ListConfigResourcesRequest;
@@ -37,21 +38,23 @@ final class ConfigCalls {
     }
 
     DescribeConfigsResult describeConfigs(Collection<ConfigResource> resources, DescribeConfigsOptions options) {
-        return new DescribeConfigsResult(runner.one(options, resources, each ->
-                ConfigViews.of(engine.configs(each.type().id(), each.name(), null), options)));
+        var detail = new BulkConfigs.Detail(null, options.includeSynonyms(), options.includeDocumentation());
+        return new DescribeConfigsResult(runner.bulk(options, new BulkConfigs(engine.links())
+                .describe(resources, ConfigCalls::resource, detail).map((_, found) -> ConfigViews.of(found, options))));
+    }
+
+    private static BulkConfigs.Resource resource(ConfigResource resource) {
+        return new BulkConfigs.Resource(resource.type().id(), resource.name());
     }
 
     AlterConfigsResult incrementalAlterConfigs(
             Map<ConfigResource, Collection<AlterConfigOp>> configs, AlterConfigsOptions options) {
-        return new AlterConfigsResult(runner.one(options, configs, (resource, changes) -> {
-            var ops = new ArrayList<moldau.client.Admin.ConfigOp>();
-            for (AlterConfigOp each : changes) {
-                ops.add(new moldau.client.Admin.ConfigOp(
-                        each.configEntry().name(), each.opType().id(), each.configEntry().value()));
-            }
-            engine.alterConfigs(resource.type().id(), resource.name(), ops, options.shouldValidateOnly());
-            return null;
-        }));
+        var changes = new LinkedHashMap<ConfigResource, List<moldau.client.Admin.ConfigOp>>();
+        configs.forEach((resource, ops) -> changes.put(resource, ops.stream().map(each ->
+                new moldau.client.Admin.ConfigOp(
+                        each.configEntry().name(), each.opType().id(), each.configEntry().value())).toList()));
+        return new AlterConfigsResult(runner.bulk(options,
+                new BulkConfigs(engine.links()).alter(changes, ConfigCalls::resource, options.shouldValidateOnly())));
     }
 
     ListConfigResourcesResult listConfigResources(
@@ -106,14 +109,14 @@ final class ConfigCalls {
             each.ops().forEach(op -> ops.add(new AlterClientQuotasRequest.Operation(
                     op.key(), op.value() == null ? 0 : op.value(), op.value() == null)));
         }
-        return new AlterClientQuotasResult(runner.one(options, byEntity, (entity, ops) -> {
+        var changes = new LinkedHashMap<ClientQuotaEntity, AlterClientQuotasRequest.Entry>();
+        byEntity.forEach((entity, ops) -> {
             var parts = new ArrayList<AlterClientQuotasRequest.Entity>();
             entity.entries().forEach((type, name) -> parts.add(new AlterClientQuotasRequest.Entity(type, name)));
-            var request = new AlterClientQuotasRequest(
-                    List.of(new AlterClientQuotasRequest.Entry(parts, ops)), options.validateOnly());
-            var answer = engine.links().askAny(request, AlterClientQuotasResponse.class).entries().getFirst();
-            Refused.check(answer.errorCode(), "quotas of " + entity.entries(), answer.errorMessage());
-            return null;
-        }));
+            changes.put(entity, new AlterClientQuotasRequest.Entry(parts, ops));
+        });
+        return new AlterClientQuotasResult(runner.bulk(options, new BulkUsers(engine.links())
+                .alterQuotas(changes, options.validateOnly()).checkedBy((entity, row) ->
+                        Refused.check(row.errorCode(), "quotas of " + entity.entries(), row.errorMessage()))));
     }
 }

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.LeaderRequests;
+import moldau.client.engine.admin.TopicRows;
 import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteRecordsResponse;
 import moldau.wire.message.Request;
@@ -21,14 +23,15 @@ final class DeleteRecordsRequests extends LeaderRequests<DeleteRecordsResponse.P
     }
 
     @Override
-    Request request(List<TopicPartition> partitions) {
-        var topics = byTopic(partitions, DeleteRecordsRequest.Topic::new,
-                each -> new DeleteRecordsRequest.Partition(each.partition(), before.get(each)));
+    protected Request request(List<TopicPartition> partitions) {
+        var topics = TopicRows.of(partitions,
+                each -> new DeleteRecordsRequest.Partition(each.partition(), before.get(each)),
+                DeleteRecordsRequest.Topic::new);
         return DeleteRecordsRequest.DEFAULT.withTopics(topics).withTimeoutMs(timeoutMs);
     }
 
     @Override
-    void split(Response response, Map<TopicPartition, DeleteRecordsResponse.Partition> parts) {
+    protected void split(Response response, Map<TopicPartition, DeleteRecordsResponse.Partition> parts) {
         for (var topic : ((DeleteRecordsResponse) response).topics()) {
             for (var each : topic.partitions()) {
                 parts.put(new TopicPartition(topic.name(), each.partitionIndex()), each);
@@ -37,7 +40,7 @@ final class DeleteRecordsRequests extends LeaderRequests<DeleteRecordsResponse.P
     }
 
     @Override
-    DeletedRecords result(TopicPartition partition, DeleteRecordsResponse.Partition part) {
+    protected DeletedRecords result(TopicPartition partition, DeleteRecordsResponse.Partition part) {
         Refused.check(part.errorCode(), partition.toString(), null);
         return new DeletedRecords(part.lowWatermark());
     }

@@ -2,23 +2,26 @@ package moldau.client.admin;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import moldau.client.GroupDescription;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.ClassicGroupState;
 import moldau.client.common.KafkaFuture;
-import moldau.client.common.Node;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.client.net.Links;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.wire.Errors;
 import moldau.wire.message.LeaveGroupRequest;
+import moldau.wire.message.LeaveGroupResponse;
 import moldau.wire.message.StreamsGroupDescribeRequest;
-import moldau.wire.message.StreamsGroupDescribeResponse;
 
 /// Implements the calls of [Admin] for groups and their committed offsets.
 final class GroupCalls {
@@ -26,10 +29,12 @@ final class GroupCalls {
     private static final int REASON_MAX = 255;
 
     private final moldau.client.Admin engine;
+    private final BulkGroups bulk;
     private final CallRunner runner;
 
     GroupCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
+        this.bulk = new BulkGroups(engine.links());
         this.runner = runner;
     }
 
@@ -67,38 +72,28 @@ final class GroupCalls {
 
     DescribeConsumerGroupsResult describeConsumerGroups(
             Collection<String> groupIds, DescribeConsumerGroupsOptions options) {
-        return new DescribeConsumerGroupsResult(runner.one(options, groupIds, group -> {
-            Groups.Described found = engine.groups().describe(group, options.includeAuthorizedOperations());
-            return GroupViews.description(found.group(), coordinator(group), TopicViews.operations(found.operations()));
-        }));
+        var call = bulk.describe(groupIds, options.includeAuthorizedOperations());
+        return new DescribeConsumerGroupsResult(runner.bulk(options, call.map((_, it) -> GroupViews.description(
+                it.value().group(), it.coordinator(), TopicViews.operations(it.value().operations())))));
     }
 
     DescribeClassicGroupsResult describeClassicGroups(
             Collection<String> groupIds, DescribeClassicGroupsOptions options) {
-        return new DescribeClassicGroupsResult(runner.one(options, groupIds, group -> {
-            Groups.Described found = engine.groups().describeClassic(group, options.includeAuthorizedOperations());
-            GroupDescription it = found.group();
+        var call = bulk.describeClassic(groupIds, options.includeAuthorizedOperations());
+        return new DescribeClassicGroupsResult(runner.bulk(options, call.map((group, found) -> {
+            GroupDescription it = GroupConversion.of(found.value());
             return new ClassicGroupDescription(group, it.protocolType(), it.assignor(), GroupViews.members(it),
-                    ClassicGroupState.parse(it.state()), coordinator(group), TopicViews.operations(found.operations()));
-        }));
+                    ClassicGroupState.parse(it.state()), found.coordinator(),
+                    TopicViews.operations(found.value().authorizedOperations()));
+        })));
     }
 
     DescribeStreamsGroupsResult describeStreamsGroups(
             Collection<String> groupIds, DescribeStreamsGroupsOptions options) {
-        return new DescribeStreamsGroupsResult(runner.one(options, groupIds, group -> {
-            var request = new StreamsGroupDescribeRequest(
-                    List.of(group), options.includeAuthorizedOperations(), options.includeTopologyDescription());
-            Links links = engine.links();
-            var found = ((StreamsGroupDescribeResponse) links.await(links.ask(links.coordinator(group), request)))
-                    .groups().getFirst();
-            Refused.check(found.errorCode(), "group " + group, found.errorMessage());
-            return StreamsGroupViews.description(found, coordinator(group));
-        }));
-    }
-
-    private Node coordinator(String group) {
-        var at = engine.groups().coordinator(group);
-        return new Node(at.nodeId(), at.host(), at.port());
+        var request = new StreamsGroupDescribeRequest(
+                new ArrayList<>(groupIds), options.includeAuthorizedOperations(), options.includeTopologyDescription());
+        return new DescribeStreamsGroupsResult(runner.bulk(options, bulk.describeStreams(request)
+                .map((_, it) -> StreamsGroupViews.description(it.value(), it.coordinator()))));
     }
 
     RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(
@@ -113,9 +108,18 @@ final class GroupCalls {
                             ? new LeaveGroupRequest.Member(each.id(), null, reason)
                             : new LeaveGroupRequest.Member("", each.instance(), reason)).toList())), Map.of());
         }
-        Map<MemberToRemove, KafkaFuture<Void>> named = runner.one(options, options.members(), member ->
-                remove(groupId, List.of(new LeaveGroupRequest.Member("", member.groupInstanceId(), reason))));
+        var members = options.members().stream()
+                .map(each -> new LeaveGroupRequest.Member("", each.groupInstanceId(), reason)).toList();
+        Map<MemberToRemove, KafkaFuture<Void>> named = runner.each(
+                options, options.members(), () -> engine.groups().leave(groupId, members), GroupCalls::removed);
         return new RemoveMembersFromConsumerGroupResult(Answers.all(named), named);
+    }
+
+    private static Void removed(List<LeaveGroupResponse.Member> rows, MemberToRemove member) {
+        short error = rows.stream().filter(each -> Objects.equals(each.groupInstanceId(), member.groupInstanceId()))
+                .map(LeaveGroupResponse.Member::errorCode).findFirst().orElse(Errors.UNKNOWN_MEMBER_ID);
+        Refused.check(error, "member " + member.groupInstanceId(), null);
+        return null;
     }
 
     private Void remove(String group, List<LeaveGroupRequest.Member> members) {
@@ -129,20 +133,23 @@ final class GroupCalls {
 
     ListConsumerGroupOffsetsResult listConsumerGroupOffsets(
             Map<String, ListConsumerGroupOffsetsSpec> groupSpecs, ListConsumerGroupOffsetsOptions options) {
-        return new ListConsumerGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) ->
-                committed(group, options.requireStable(), spec.topicPartitions())));
+        return new ListConsumerGroupOffsetsResult(runner.bulk(options,
+                committed(groupSpecs, spec -> spec.topicPartitions(), options.requireStable())));
     }
 
     ListStreamsGroupOffsetsResult listStreamsGroupOffsets(
             Map<String, ListStreamsGroupOffsetsSpec> groupSpecs, ListStreamsGroupOffsetsOptions options) {
-        return new ListStreamsGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) ->
-                committed(group, options.requireStable(), spec.topicPartitions())));
+        return new ListStreamsGroupOffsetsResult(runner.bulk(options,
+                committed(groupSpecs, spec -> spec.topicPartitions(), options.requireStable())));
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> committed(
-            String group, boolean isStable, Collection<TopicPartition> wanted) {
-        return GroupViews.offsets(
-                isStable ? engine.groups().committedStable(group, wanted) : engine.groups().committed(group), wanted);
+    private <S> BulkCall<String, Map<TopicPartition, OffsetAndMetadata>> committed(
+            Map<String, S> specs, Function<S, Collection<TopicPartition>> partitions, boolean isStable) {
+        var wanted = new LinkedHashMap<String, Collection<TopicPartition>>();
+        specs.forEach((group, spec) -> wanted.put(group, partitions.apply(spec)));
+        var offsets = new BulkOffsets(engine.links());
+        return (isStable ? offsets.committedStable(wanted.keySet(), wanted::get) : offsets.committed(wanted.keySet()))
+                .map((group, found) -> GroupViews.offsets(found, wanted.get(group)));
     }
 
     AlterConsumerGroupOffsetsResult alterConsumerGroupOffsets(
@@ -184,18 +191,11 @@ final class GroupCalls {
 
     DeleteConsumerGroupsResult deleteConsumerGroups(
             Collection<String> groupIds, DeleteConsumerGroupsOptions options) {
-        return new DeleteConsumerGroupsResult(delete(groupIds, options));
+        return new DeleteConsumerGroupsResult(runner.bulk(options, bulk.delete(groupIds)));
     }
 
     DeleteStreamsGroupsResult deleteStreamsGroups(
             Collection<String> groupIds, DeleteStreamsGroupsOptions options) {
-        return new DeleteStreamsGroupsResult(delete(groupIds, options));
-    }
-
-    private Map<String, KafkaFuture<Void>> delete(Collection<String> groups, AbstractOptions<?> options) {
-        return runner.one(options, groups, group -> {
-            engine.groups().delete(group);
-            return null;
-        });
+        return new DeleteStreamsGroupsResult(runner.bulk(options, bulk.delete(groupIds)));
     }
 }

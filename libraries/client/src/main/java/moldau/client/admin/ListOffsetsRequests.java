@@ -5,6 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import moldau.client.TopicPartition;
 import moldau.client.admin.ListOffsetsResult.ListOffsetsResultInfo;
+import moldau.client.engine.admin.LeaderRequests;
+import moldau.client.engine.admin.NotReady;
+import moldau.client.engine.admin.TopicRows;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.Request;
@@ -26,18 +29,19 @@ final class ListOffsetsRequests extends LeaderRequests<ListOffsetsResponse.Parti
 
     /// A broker that is too old for one of the newer [OffsetSpec]s still has to answer for the other partitions.
     @Override
-    long kind(TopicPartition partition) {
+    protected long kind(TopicPartition partition) {
         return Math.min(timestamps.get(partition), moldau.client.Admin.EARLIEST);
     }
 
     @Override
-    Request request(List<TopicPartition> partitions) {
-        return empty.withTopics(byTopic(partitions, ListOffsetsRequest.Topic::new,
-                each -> new ListOffsetsRequest.Partition(each.partition(), -1, timestamps.get(each))));
+    protected Request request(List<TopicPartition> partitions) {
+        return empty.withTopics(TopicRows.of(partitions,
+                each -> new ListOffsetsRequest.Partition(each.partition(), -1, timestamps.get(each)),
+                ListOffsetsRequest.Topic::new));
     }
 
     @Override
-    void split(Response response, Map<TopicPartition, ListOffsetsResponse.Partition> parts) {
+    protected void split(Response response, Map<TopicPartition, ListOffsetsResponse.Partition> parts) {
         for (var topic : ((ListOffsetsResponse) response).topics()) {
             for (var each : topic.partitions()) {
                 parts.put(new TopicPartition(topic.name(), each.partitionIndex()), each);
@@ -46,8 +50,8 @@ final class ListOffsetsRequests extends LeaderRequests<ListOffsetsResponse.Parti
     }
 
     @Override
-    ListOffsetsResultInfo result(TopicPartition partition, ListOffsetsResponse.Partition part) {
-        checkRead(part.errorCode(), partition, null);
+    protected ListOffsetsResultInfo result(TopicPartition partition, ListOffsetsResponse.Partition part) {
+        NotReady.check(part.errorCode(), partition.toString(), null);
         return new ListOffsetsResultInfo(part.offset(), part.timestamp(),
                 part.leaderEpoch() < 0 ? Optional.empty() : Optional.of(part.leaderEpoch()));
     }

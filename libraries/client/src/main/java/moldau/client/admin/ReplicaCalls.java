@@ -16,15 +16,19 @@ import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicPartitionReplica;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeLogDirsResponse;
 
 /// Implements the calls of [Admin] for leader elections, reassignments and log directories.
 final class ReplicaCalls {
     private final moldau.client.Admin engine;
+    private final BulkLogDirs logDirs;
     private final CallRunner runner;
 
     ReplicaCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
+        this.logDirs = new BulkLogDirs(engine.links());
         this.runner = runner;
     }
 
@@ -70,12 +74,13 @@ final class ReplicaCalls {
     }
 
     DescribeLogDirsResult describeLogDirs(Collection<Integer> brokers, DescribeLogDirsOptions options) {
-        return new DescribeLogDirsResult(runner.one(options, brokers, this::directories));
+        return new DescribeLogDirsResult(
+                runner.bulk(options, logDirs.describe(brokers).map((_, found) -> directories(found))));
     }
 
-    private Map<String, LogDirDescription> directories(int broker) {
+    private static Map<String, LogDirDescription> directories(List<DescribeLogDirsResponse.LogDir> described) {
         var found = new TreeMap<String, LogDirDescription>();
-        for (var each : engine.replicas().logDirs(broker)) {
+        for (var each : described) {
             var replicas = new TreeMap<TopicPartition, ReplicaInfo>();
             for (var topic : each.topics()) {
                 for (var row : topic.partitions()) {
@@ -93,19 +98,16 @@ final class ReplicaCalls {
 
     AlterReplicaLogDirsResult alterReplicaLogDirs(
             Map<TopicPartitionReplica, String> replicaAssignment, AlterReplicaLogDirsOptions options) {
-        return new AlterReplicaLogDirsResult(runner.one(options, replicaAssignment, (replica, directory) -> {
-            var partition = new TopicPartition(replica.topic(), replica.partition());
-            var outcome = engine.replicas().moveInside(replica.brokerId(), Map.of(partition, directory)).get(partition);
-            Refused.check(outcome.error(), replica.toString(), outcome.words());
-            return null;
-        }));
+        return new AlterReplicaLogDirsResult(runner.bulk(options, logDirs.move(new LinkedHashMap<>(replicaAssignment))
+                .checkedBy((replica, error) -> Refused.check(error, replica.toString(), null))));
     }
 
     DescribeReplicaLogDirsResult describeReplicaLogDirs(
             Collection<TopicPartitionReplica> replicas, DescribeReplicaLogDirsOptions options) {
         var futures = new LinkedHashMap<TopicPartitionReplica, KafkaFuture<ReplicaLogDirInfo>>();
         replicas.stream().collect(Collectors.groupingBy(TopicPartitionReplica::brokerId)).forEach((broker, its) ->
-                futures.putAll(runner.each(options, its, () -> directories(broker), ReplicaCalls::whereIs)));
+                futures.putAll(runner.each(options, its,
+                        () -> directories(engine.replicas().logDirs(broker)), ReplicaCalls::whereIs)));
         return new DescribeReplicaLogDirsResult(futures);
     }
 

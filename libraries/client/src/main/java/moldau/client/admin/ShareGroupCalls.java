@@ -2,6 +2,7 @@ package moldau.client.admin;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,43 +12,50 @@ import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.common.GroupState;
-import moldau.client.common.Node;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkShareOffsets;
 
 /// The calls of [Admin] about share groups.
 final class ShareGroupCalls {
     private final Groups groups;
+    private final BulkGroups bulk;
+    private final BulkShareOffsets shareOffsets;
     private final CallRunner runner;
 
     ShareGroupCalls(moldau.client.Admin engine, CallRunner runner) {
         this.groups = engine.groups();
+        this.bulk = new BulkGroups(engine.links());
+        this.shareOffsets = new BulkShareOffsets(engine.links());
         this.runner = runner;
     }
 
     DescribeShareGroupsResult describeShareGroups(Collection<String> groupIds, DescribeShareGroupsOptions options) {
-        return new DescribeShareGroupsResult(runner.one(options, groupIds, group -> {
-            var found = groups.shares().describe(group, options.includeAuthorizedOperations());
-            var at = groups.coordinator(group);
+        var call = bulk.describeShare(groupIds, options.includeAuthorizedOperations());
+        return new DescribeShareGroupsResult(runner.bulk(options, call.map((group, described) -> {
+            var found = described.value();
             List<ShareMemberDescription> members = found.members().stream()
                     .map(each -> new ShareMemberDescription(each.memberId(), Optional.ofNullable(each.rackId()),
                             each.clientId(), each.clientHost(), new ShareMemberAssignment(ShareGroups.assigned(each)),
                             each.memberEpoch()))
                     .toList();
             return new ShareGroupDescription(group, members, GroupState.parse(found.groupState()),
-                    new Node(at.nodeId(), at.host(), at.port()), found.groupEpoch(), found.assignmentEpoch(),
+                    described.coordinator(), found.groupEpoch(), found.assignmentEpoch(),
                     TopicViews.operations(found.authorizedOperations()));
-        }));
+        })));
     }
 
     ListShareGroupOffsetsResult listShareGroupOffsets(
             Map<String, ListShareGroupOffsetsSpec> groupSpecs, ListShareGroupOffsetsOptions options) {
-        return new ListShareGroupOffsetsResult(runner.one(options, groupSpecs, (group, spec) -> {
+        var specs = new LinkedHashMap<>(groupSpecs);
+        var call = shareOffsets.offsets(specs.keySet(), group -> specs.get(group).topicPartitions());
+        return new ListShareGroupOffsetsResult(runner.bulk(options, call.map((_, offsets) -> {
             var found = new HashMap<TopicPartition, SharePartitionOffsetInfo>();
-            groups.shares().offsets(group, spec.topicPartitions()).forEach((partition, it) ->
+            offsets.forEach((partition, it) ->
                     found.put(partition, it.start() < 0 ? null : new SharePartitionOffsetInfo(it.start(),
                             Optional.of(it.leaderEpoch()).filter(epoch -> epoch >= 0),
                             Optional.of(it.lag()).filter(lag -> lag >= 0))));
             return found;
-        }));
+        })));
     }
 
     AlterShareGroupOffsetsResult alterShareGroupOffsets(
@@ -70,9 +78,6 @@ final class ShareGroupCalls {
     }
 
     DeleteShareGroupsResult deleteShareGroups(Collection<String> groupIds, DeleteShareGroupsOptions options) {
-        return new DeleteShareGroupsResult(runner.one(options, groupIds, group -> {
-            groups.delete(group);
-            return null;
-        }));
+        return new DeleteShareGroupsResult(runner.bulk(options, bulk.delete(groupIds)));
     }
 }

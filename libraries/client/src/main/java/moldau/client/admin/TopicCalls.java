@@ -3,25 +3,21 @@ package moldau.client.admin;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicCollection;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ApiException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.UnsupportedVersionException;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DeleteTopicsRequest;
-import moldau.wire.message.DeleteTopicsResponse;
 
 /// The calls of [Admin] about topics and their offsets.
 final class TopicCalls {
@@ -36,17 +32,11 @@ final class TopicCalls {
     CreateTopicsResult createTopics(Collection<NewTopic> newTopics, CreateTopicsOptions options) {
         var wanted = new LinkedHashMap<String, CreateTopicsRequest.Topic>();
         for (NewTopic each : newTopics) wanted.putIfAbsent(each.name(), row(each));
-        return new CreateTopicsResult(
-                runner.together(options, wanted, topics -> create(topics, options), TopicCalls::made));
+        return new CreateTopicsResult(runner.bulk(options,
+                bulk(options).create(wanted, options.shouldValidateOnly()).map((_, made) -> made(made))));
     }
 
-    /// One topic's entry in a response, with the response's throttle time.
-    private record Outcome<T>(T row, int throttleTimeMs) {}
-
-    private static CreateTopicsResult.TopicMetadataAndConfig made(
-            String name, Outcome<CreateTopicsResponse.Topic> outcome) {
-        CreateTopicsResponse.Topic made = outcome.row;
-        Refused.check(made.errorCode(), "topic " + name, made.errorMessage(), outcome.throttleTimeMs);
+    private static CreateTopicsResult.TopicMetadataAndConfig made(CreateTopicsResponse.Topic made) {
         if (made.topicConfigErrorCode() == Errors.UNSUPPORTED_VERSION) {
             return new CreateTopicsResult.TopicMetadataAndConfig(new UnsupportedVersionException(
                     "The topic was created, but brokers before Apache Kafka 2.4 do not return its configs."));
@@ -60,13 +50,8 @@ final class TopicCalls {
                 made.numPartitions(), made.replicationFactor(), ConfigViews.of(made));
     }
 
-    private Map<String, Outcome<CreateTopicsResponse.Topic>> create(
-            Map<String, CreateTopicsRequest.Topic> topics, CreateTopicsOptions options) {
-        var request = CreateTopicsRequest.DEFAULT.withTopics(List.copyOf(topics.values()))
-                .withTimeoutMs(timeoutMs(options)).withValidateOnly(options.shouldValidateOnly());
-        var answer = engine.links().askAny(request, CreateTopicsResponse.class);
-        return answer.topics().stream().collect(Collectors.toMap(
-                CreateTopicsResponse.Topic::name, each -> new Outcome<>(each, answer.throttleTimeMs())));
+    private BulkTopics bulk(AbstractOptions<?> options) {
+        return new BulkTopics(engine.links(), timeoutMs(options));
     }
 
     private int timeoutMs(AbstractOptions<?> options) {
@@ -89,29 +74,12 @@ final class TopicCalls {
 
     DeleteTopicsResult deleteTopics(TopicCollection topics, DeleteTopicsOptions options) {
         if (topics instanceof TopicCollection.TopicNameCollection byName) {
-            return DeleteTopicsResult.ofTopicNames(delete(
-                    byName.topicNames(), DeleteTopicsRequest.Topic.DEFAULT::withName, gone -> gone.name(), options));
+            return DeleteTopicsResult.ofTopicNames(runner.bulk(options, bulk(options).delete(byName.topicNames())));
         }
-        return DeleteTopicsResult.ofTopicIds(delete(((TopicCollection.TopicIdCollection) topics).topicIds(),
+        return DeleteTopicsResult.ofTopicIds(runner.bulk(options, bulk(options).delete(
+                ((TopicCollection.TopicIdCollection) topics).topicIds(),
                 id -> new DeleteTopicsRequest.Topic(null, TopicViews.uuid(id)),
-                gone -> TopicViews.uuid(gone.topicId()), options));
-    }
-
-    private <K> Map<K, KafkaFuture<Void>> delete(Collection<K> topics, Function<K, DeleteTopicsRequest.Topic> row,
-            Function<DeleteTopicsResponse.Topic, K> key, DeleteTopicsOptions options) {
-        var wanted = new LinkedHashMap<K, DeleteTopicsRequest.Topic>();
-        for (K each : topics) wanted.put(each, row.apply(each));
-        return runner.together(options, wanted, some -> {
-            var request = DeleteTopicsRequest.DEFAULT.withTopics(List.copyOf(some.values()))
-                    .withTopicNames(some.values().stream().map(each -> each.name()).filter(Objects::nonNull).toList())
-                    .withTimeoutMs(timeoutMs(options));
-            var answer = engine.links().askAny(request, DeleteTopicsResponse.class);
-            return answer.responses().stream()
-                    .collect(Collectors.toMap(key, each -> new Outcome<>(each, answer.throttleTimeMs())));
-        }, (topic, gone) -> {
-            Refused.check(gone.row.errorCode(), "topic " + topic, gone.row.errorMessage(), gone.throttleTimeMs);
-            return null;
-        });
+                gone -> TopicViews.uuid(gone.topicId()))));
     }
 
     ListTopicsResult listTopics(ListTopicsOptions options) {
@@ -135,18 +103,17 @@ final class TopicCalls {
                     (described, name) -> described.topic(name, withOperations)));
         }
         Collection<Uuid> ids = ((TopicCollection.TopicIdCollection) topics).topicIds();
-        return DescribeTopicsResult.ofTopicIds(runner.one(options, ids, id -> {
-            String name = TopicViews.named(TopicViews.names(engine, List.of(id)), id);
-            return TopicViews.Described.of(engine, List.of(name)).topic(name, withOperations);
-        }));
+        // A broker takes the zero id for a missing one, and rejects the whole request.
+        return DescribeTopicsResult.ofTopicIds(runner.bulk(options, BulkCall.of(engine.links(), ids,
+                some -> TopicViews.byIds(engine, some, withOperations)).splitBy(Uuid.ZERO_UUID::equals)));
     }
 
     CreatePartitionsResult createPartitions(
             Map<String, NewPartitions> newPartitions, CreatePartitionsOptions options) {
-        return new CreatePartitionsResult(runner.one(options, newPartitions, (topic, wanted) -> {
-            engine.createPartitions(topic, wanted.totalCount(), wanted.assignments(), options.validateOnly());
-            return null;
-        }));
+        var wanted = new LinkedHashMap<String, BulkTopics.Growth>();
+        newPartitions.forEach((name, it) -> wanted.put(name, new BulkTopics.Growth(it.totalCount(), it.assignments())));
+        return new CreatePartitionsResult(
+                runner.bulk(options, bulk(options).createPartitions(wanted, options.validateOnly())));
     }
 
     DeleteRecordsResult deleteRecords(
@@ -154,7 +121,7 @@ final class TopicCalls {
         var before = new TreeMap<TopicPartition, Long>();
         recordsToDelete.forEach((partition, records) -> before.put(partition, records.beforeOffset()));
         var requests = new DeleteRecordsRequests(before, timeoutMs(options));
-        return new DeleteRecordsResult(runner.ofLeaders(options, before.keySet(), requests));
+        return new DeleteRecordsResult(runner.bulk(options, requests.toLeaders(engine.links(), before.keySet())));
     }
 
     ListOffsetsResult listOffsets(
@@ -162,6 +129,6 @@ final class TopicCalls {
         var wanted = new LinkedHashMap<TopicPartition, Long>();
         topicPartitionOffsets.forEach((partition, spec) -> wanted.put(partition, spec.timestamp()));
         var requests = new ListOffsetsRequests(wanted, options.isolationLevel().id(), timeoutMs(options));
-        return new ListOffsetsResult(runner.ofLeaders(options, wanted.keySet(), requests));
+        return new ListOffsetsResult(runner.bulk(options, requests.toLeaders(engine.links(), wanted.keySet())));
     }
 }

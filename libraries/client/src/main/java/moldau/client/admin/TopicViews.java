@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import moldau.client.Refused;
 import moldau.client.common.Node;
 import moldau.client.common.TopicPartitionInfo;
@@ -82,28 +84,21 @@ final class TopicViews {
         return new moldau.wire.Uuid(id.getMostSignificantBits(), id.getLeastSignificantBits());
     }
 
-    /// Names of topics by their ids; those that are not there are left out.
-    static Map<Uuid, String> names(moldau.client.Admin engine, Collection<Uuid> ids) {
-        var wanted = new ArrayList<MetadataRequest.Topic>();
-        for (Uuid each : ids) wanted.add(new MetadataRequest.Topic(uuid(each), null));
-        var names = new HashMap<Uuid, String>();
-        if (wanted.isEmpty()) return names;
-        var answer = engine.links().askAny(MetadataRequest.DEFAULT.withTopics(wanted)
-                .withAllowAutoTopicCreation(false), MetadataResponse.class);
-        for (var each : answer.topics()) {
-            if (each.errorCode() == Errors.UNKNOWN_TOPIC_ID) continue;
-            Refused.check(each.errorCode(), "topic " + uuid(each.topicId()), null);
-            names.put(uuid(each.topicId()), each.name());
+    /// Looks up the names of topics, and then describes them. Blocks.
+    static Map<Uuid, CompletableFuture<TopicDescription>> byIds(
+            moldau.client.Admin engine, List<Uuid> ids, boolean withOperations) {
+        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
+                .withTopics(ids.stream().map(each -> new MetadataRequest.Topic(uuid(each), null)).toList());
+        var named = new HashMap<Uuid, MetadataResponse.Topic>();
+        for (var each : engine.links().askAny(request, MetadataResponse.class).topics()) {
+            named.put(uuid(each.topicId()), each);
         }
-        return names;
-    }
-
-    /// Returns the name of the topic with this id.
-    ///
-    /// @throws Refused if `names` lacks the id
-    static String named(Map<Uuid, String> names, Uuid id) {
-        String name = names.get(id);
-        if (name == null) throw new Refused(Errors.UNKNOWN_TOPIC_ID, "topic " + id, null);
-        return name;
+        var described = CompletableFuture.completedFuture(Described.of(engine, named.values().stream()
+                .filter(each -> each.errorCode() == Errors.NONE).map(MetadataResponse.Topic::name).toList()));
+        return ids.stream().collect(Collectors.toMap(id -> id, id -> described.thenApply(all -> {
+            MetadataResponse.Topic topic = named.get(id);
+            Refused.check(topic == null ? Errors.UNKNOWN_TOPIC_ID : topic.errorCode(), "topic " + id, null);
+            return all.topic(topic.name(), withOperations);
+        })));
     }
 }

@@ -2,31 +2,32 @@ package moldau.client.admin;
 
 import java.util.Collection;
 import moldau.client.TopicPartition;
+import moldau.client.TransactionStates;
+import moldau.client.engine.admin.BulkTransactions;
 
 /// The calls of [Admin] about producers and their transactions.
 final class TransactionCalls {
     private final moldau.client.Admin engine;
+    private final BulkTransactions bulk;
     private final CallRunner runner;
 
     TransactionCalls(moldau.client.Admin engine, CallRunner runner) {
         this.engine = engine;
+        this.bulk = new BulkTransactions(engine.links());
         this.runner = runner;
     }
 
     DescribeProducersResult describeProducers(
             Collection<TopicPartition> partitions, DescribeProducersOptions options) {
-        if (options.brokerId().isEmpty()) {
-            return new DescribeProducersResult(runner.ofLeaders(options, partitions, new DescribeProducersRequests()));
-        }
-        int broker = options.brokerId().getAsInt();
-        return new DescribeProducersResult(runner.one(options, partitions, each ->
-                TransactionViews.producers(engine.transactions().producers(each, broker))));
+        int broker = options.brokerId().orElse(TransactionStates.LEADER);
+        return new DescribeProducersResult(runner.bulk(options,
+                bulk.producers(partitions, broker).map((_, found) -> TransactionViews.producers(found))));
     }
 
     DescribeTransactionsResult describeTransactions(
             Collection<String> transactionalIds, DescribeTransactionsOptions options) {
-        return new DescribeTransactionsResult(runner.one(options, transactionalIds, each ->
-                TransactionViews.description(engine.transactions().describe(each))));
+        return new DescribeTransactionsResult(runner.bulk(options,
+                bulk.describe(transactionalIds).map((_, found) -> TransactionViews.description(found))));
     }
 
     ListTransactionsResult listTransactions(ListTransactionsOptions options) {
@@ -43,10 +44,8 @@ final class TransactionCalls {
     }
 
     FenceProducersResult fenceProducers(Collection<String> transactionalIds, FenceProducersOptions options) {
-        return new FenceProducersResult(runner.one(options, transactionalIds, each -> {
-            var next = engine.transactions().terminate(each);
-            return new FenceProducersResult.Next(next.producerId(), next.producerEpoch());
-        }));
+        return new FenceProducersResult(runner.bulk(options, bulk.fence(transactionalIds)
+                .map((_, next) -> new FenceProducersResult.Next(next.producerId(), next.producerEpoch()))));
     }
 
     TerminateTransactionResult forceTerminateTransaction(

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,11 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.engine.admin.BulkCall;
 import moldau.client.net.Links;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -41,7 +45,7 @@ class CallRunnerTest {
 
     /// Returns when all threads wait at the gate.
     private Map<Integer, KafkaFuture<Integer>> heldCall() throws InterruptedException {
-        Map<Integer, KafkaFuture<Integer>> answers = runner.one(new ListOffsetsOptions(), KEYS, key -> {
+        Map<Integer, KafkaFuture<Integer>> answers = apart(runner, new ListOffsetsOptions(), KEYS, key -> {
             begun.add(key);
             beginnings.release();
             gate.join();
@@ -68,7 +72,7 @@ class CallRunnerTest {
         var retrying = new CallRunner(links, 1, THREADS, new CallTimer.OnOwnThread());
         List<Integer> applied = new CopyOnWriteArrayList<>();
         for (int change : KEYS) {
-            retrying.one(change % 2 == 0 ? new DeleteTopicsOptions() : new CreateTopicsOptions(), Set.of("t"), _ -> {
+            apart(retrying, change % 2 == 0 ? new DeleteTopicsOptions() : new CreateTopicsOptions(), Set.of("t"), _ -> {
                 if (change % 7 == 0 && begun.add(change)) throw new Unreachable("not yet");
                 return applied.add(change);
             });
@@ -79,10 +83,10 @@ class CallRunnerTest {
 
     @Test
     void aChangeThatHangsHoldsBackOnlyChangesOfItsSubject() throws Exception {
-        runner.one(new AlterConfigsOptions(), Set.of(1), _ -> gate.join());
-        var timedOut = runner.one(new AlterConfigsOptions().timeoutMs(1), Set.of(1), begun::add).get(1);
-        var same = runner.one(new AlterConfigsOptions(), Set.of(1), begun::add).get(1);
-        runner.one(new AlterConfigsOptions(), Set.of(2), begun::add).get(2).get();
+        apart(runner, new AlterConfigsOptions(), Set.of(1), _ -> gate.join());
+        var timedOut = apart(runner, new AlterConfigsOptions().timeoutMs(1), Set.of(1), begun::add).get(1);
+        var same = apart(runner, new AlterConfigsOptions(), Set.of(1), begun::add).get(1);
+        apart(runner, new AlterConfigsOptions(), Set.of(2), begun::add).get(2).get();
         assertInstanceOf(TimeoutException.class, assertThrows(ExecutionException.class, timedOut::get).getCause());
         assertEquals(Set.of(2), begun);
         gate.complete(null);
@@ -92,13 +96,13 @@ class CallRunnerTest {
     @Test
     void callsThatHangWithManyKeysLeaveAThreadForTheNext() throws Exception {
         for (int i = 0; i < THREADS; i++) heldCall();
-        var answers = runner.one(new ListOffsetsOptions(), KEYS, key -> -key);
+        var answers = apart(runner, new ListOffsetsOptions(), KEYS, key -> -key);
         for (int key : KEYS) assertEquals(-key, answers.get(key).get());
     }
 
     @Test
     void keysThatWaitForTheClusterHoldNoThread() throws Exception {
-        var answers = runner.one(new DescribeConsumerGroupsOptions(), KEYS, key -> {
+        var answers = apart(runner, new DescribeConsumerGroupsOptions(), KEYS, key -> {
             begun.add(key);
             while (begun.size() < KEYS.size()) if (!links.pause()) throw new Unreachable("no coordinator yet");
             return -key;
@@ -138,5 +142,13 @@ class CallRunnerTest {
         gate.complete(null);
         runner.close(Duration.ofMinutes(1), () -> { });
         assertEquals(Set.of(0, 1, 2), begun);
+    }
+
+    /// Runs a call with one part for each key.
+    private <K, V> Map<K, KafkaFuture<V>> apart(
+            CallRunner on, AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
+        BulkCall.Round<K, V> round =
+                one -> Map.of(one.getFirst(), CompletableFuture.completedFuture(question.apply(one.getFirst())));
+        return on.bulk(options, BulkCall.of(links, keys, round).splitBy(key -> key));
     }
 }

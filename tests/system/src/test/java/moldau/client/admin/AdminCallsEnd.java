@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -17,10 +19,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import moldau.base.Loop;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
+import moldau.client.engine.admin.BulkCall;
 import moldau.test.ExploredNode;
 import moldau.trials.threads.ExploredWorld;
 import moldau.trials.threads.Together;
@@ -62,7 +66,7 @@ public final class AdminCallsEnd implements Runnable {
             Together.run(() -> close(Duration.ofMinutes(1)), () -> {
                 if (!isGraceful) Thread.sleep(400);
                 close(isGraceful ? Duration.ofMinutes(1) : Duration.ZERO);
-            }, () -> runner.one(new DescribeTopicsOptions(), Map.of(1, 1, 2, 2), Integer::sum).get(1)
+            }, () -> apart(runner, new DescribeTopicsOptions(), List.of(1, 2), key -> 2 * key).get(1)
                     .toCompletionStage().toCompletableFuture().exceptionally(_ -> 0).join());
             assertInstanceOf(TimeoutException.class, assertThrows(ExecutionException.class, hanging::get).getCause());
             List<Integer> order = List.copyOf(applied);
@@ -80,7 +84,7 @@ public final class AdminCallsEnd implements Runnable {
 
     private void change(int number) {
         var options = new CreateTopicsOptions().timeoutMs(1_000);
-        results.add(runner.one(options, Set.of("t"), _ -> {
+        results.add(apart(runner, options, Set.of("t"), _ -> {
             if (number == 1 && !hasFailed.getAndSet(true)) throw new Unreachable("the controller has moved");
             return applied.add(number);
         }).get("t"));
@@ -90,5 +94,13 @@ public final class AdminCallsEnd implements Runnable {
         runner.close(timeout, releases::incrementAndGet);
         assertEquals(1, releases.get());
         assertTrue(results.stream().allMatch(KafkaFuture::isDone), "a close has returned before a call's result");
+    }
+
+    /// Runs a call with one part for each key. The runner has its own links.
+    private <K, V> Map<K, KafkaFuture<V>> apart(
+            CallRunner on, AbstractOptions<?> options, Collection<K> keys, Function<K, V> question) {
+        BulkCall.Round<K, V> round =
+                one -> Map.of(one.getFirst(), CompletableFuture.completedFuture(question.apply(one.getFirst())));
+        return on.bulk(options, BulkCall.of(null, keys, round).splitBy(key -> key));
     }
 }

@@ -1,0 +1,195 @@
+package moldau.client.engine.admin;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// A call about many keys, such as topics or groups, whose round trips do not grow with their number. Each key has a
+/// result or an error of its own. Nothing is sent until the call is run: a tool runs it by [#await], and Kafka's admin
+/// API runs its rounds without blocking.
+///
+/// @param parts the keys; those of different parts never share a request
+public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round) {
+    /// A controller rejects a request that makes it write more records than this.
+    static final int RECORDS_MAX = 10_000;
+
+    /// One attempt for those keys of a part that have no result yet.
+    public interface Round<K, V> {
+        /// Sends the requests. It may block for a request that any broker can answer, but not for a certain broker,
+        /// which would hold up the keys of the others. An exception is the failure of all keys.
+        ///
+        /// @return a future for each key, which may complete on the event loop
+        Map<K, CompletableFuture<V>> send(List<K> keys);
+    }
+
+    public static <K, V> BulkCall<K, V> of(Links links, Collection<K> keys, Round<K, V> round) {
+        return new BulkCall<>(links, keys.isEmpty() ? List.of() : List.of(keys.stream().distinct().toList()), round);
+    }
+
+    /// Creates a call whose request any broker can answer.
+    ///
+    /// @param request blocks for the response, and returns its rows
+    public static <K, R> BulkCall<K, R> toAnyBroker(
+            Links links, Collection<K> keys, Function<List<K>, List<R>> request, Function<R, K> keyOf) {
+        return of(links, keys, some -> byKey(some, CompletableFuture.completedFuture(request.apply(some)), keyOf));
+    }
+
+    /// Creates a call that sends the same request to all of these brokers at once.
+    public static <A extends Response> BulkCall<Integer, A> toBrokers(
+            Links links, Collection<Integer> brokers, Request request, Class<A> type) {
+        Round<Integer, A> round =
+                one -> Map.of(one.getFirst(), links.ask(links.broker(one.getFirst()), request).thenApply(type::cast));
+        return of(links, brokers, round).splitBy(broker -> broker);
+    }
+
+    /// Gives each key its row of a response.
+    public static <K, R> Map<K, CompletableFuture<R>> byKey(
+            List<K> keys, CompletableFuture<List<R>> rows, Function<R, K> keyOf) {
+        return byKey(keys, rows.thenApply(all -> {
+            var found = new HashMap<K, R>();
+            for (R each : all) found.putIfAbsent(keyOf.apply(each), each);
+            return found;
+        }));
+    }
+
+    static <K, R> Map<K, CompletableFuture<R>> byKey(List<K> keys, CompletableFuture<Map<K, R>> rows) {
+        var futures = new LinkedHashMap<K, CompletableFuture<R>>();
+        for (K key : keys) {
+            futures.put(key, rows.thenApply(found -> {
+                if (found.containsKey(key)) return found.get(key);
+                throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "", "The response does not mention " + key + ".");
+            }));
+        }
+        return futures;
+    }
+
+    public List<K> keys() {
+        return parts.stream().flatMap(List::stream).toList();
+    }
+
+    /// Converts each key's result.
+    ///
+    /// @param conversion may throw the key's error, and must not block
+    public <W> BulkCall<K, W> map(BiFunction<K, V, W> conversion) {
+        return new BulkCall<>(links, parts, keys -> {
+            var converted = new LinkedHashMap<K, CompletableFuture<W>>();
+            round.send(keys).forEach((key, result) ->
+                    converted.put(key, result.thenApply(found -> conversion.apply(key, found))));
+            return converted;
+        });
+    }
+
+    /// As [#map], for a change that has no result but its success.
+    public BulkCall<K, Void> checkedBy(BiConsumer<K, V> check) {
+        return map((key, found) -> {
+            check.accept(key, found);
+            return null;
+        });
+    }
+
+    /// Asks again about the keys that the controller has put off, because of a quota or the size of their request.
+    public BulkCall<K, V> retriedWhileThrottled() {
+        return new BulkCall<>(links, parts, keys -> {
+            var results = new LinkedHashMap<>(round.send(keys));
+            results.replaceAll((_, result) -> result.exceptionallyCompose(why -> CompletableFuture.failedFuture(
+                    unwrapped(why) instanceof Refused it && it.code() == Errors.THROTTLING_QUOTA_EXCEEDED
+                            ? new NotReady(it) : why)));
+            return results;
+        });
+    }
+
+    /// Puts keys with different addressees into different parts.
+    public BulkCall<K, V> splitBy(Function<K, ?> addressee) {
+        var split = new ArrayList<List<K>>();
+        for (List<K> part : parts) {
+            var byAddressee = new LinkedHashMap<Object, List<K>>();
+            for (K key : part) byAddressee.computeIfAbsent(addressee.apply(key), _ -> new ArrayList<>()).add(key);
+            split.addAll(byAddressee.values());
+        }
+        return new BulkCall<>(links, split, round);
+    }
+
+    /// Splits the parts whose keys weigh more than one request may. A heavier key is sent alone.
+    public BulkCall<K, V> limitedTo(int weightMax, ToIntFunction<K> weightOf) {
+        var split = new ArrayList<List<K>>();
+        for (List<K> part : parts) {
+            long weight = weightMax;
+            for (K key : part) {
+                int more = Math.max(1, weightOf.applyAsInt(key));
+                if (weight + more > weightMax) {
+                    split.add(new ArrayList<>());
+                    weight = 0;
+                }
+                split.getLast().add(key);
+                weight += more;
+            }
+        }
+        return new BulkCall<>(links, split, round);
+    }
+
+    /// Runs the call, and blocks. Keys that are [NotReady] are asked about again until the client's timeout. That
+    /// begins anew with each result, so that a call does not fail only because it has many keys.
+    public KeyedResults<K, V> await() {
+        var results = new KeyedResults<K, V>();
+        var due = new HashSet<>(keys());
+        long beganMs = links.nowMs();
+        long deadlineMs = beganMs + links.timeoutMs();
+        do {
+            for (var each : send(due).entrySet()) {
+                try {
+                    results.succeed(each.getKey(), links.await(each.getValue(), deadlineMs));
+                    due.remove(each.getKey());
+                    deadlineMs = links.nowMs() + links.timeoutMs();
+                } catch (NotReady notYet) {
+                    results.fail(each.getKey(), notYet.why());
+                } catch (Refused | Unreachable failure) {
+                    results.fail(each.getKey(), unlessInterruption(failure));
+                    due.remove(each.getKey());
+                }
+            }
+        } while (!due.isEmpty() && links.nowMs() < deadlineMs && links.pauseForNews(beganMs));
+        return results;
+    }
+
+    private Map<K, CompletableFuture<V>> send(Set<K> due) {
+        var futures = new LinkedHashMap<K, CompletableFuture<V>>();
+        for (List<K> part : parts) {
+            List<K> keys = part.stream().filter(due::contains).toList();
+            if (keys.isEmpty()) continue;
+            try {
+                Map<K, CompletableFuture<V>> sent = round.send(keys);
+                for (K key : keys) futures.put(key, sent.get(key));
+            } catch (Refused | Unreachable failure) {
+                for (K key : keys) futures.put(key, CompletableFuture.failedFuture(unlessInterruption(failure)));
+            }
+        }
+        return futures;
+    }
+
+    private static RuntimeException unlessInterruption(RuntimeException failure) {
+        if (failure instanceof Unreachable it && it.isInterruption()) throw it;
+        return failure;
+    }
+
+    /// Returns the exception that a stage of a future has thrown.
+    public static Throwable unwrapped(Throwable why) {
+        return why instanceof CompletionException && why.getCause() != null ? unwrapped(why.getCause()) : why;
+    }
+}

@@ -1,0 +1,72 @@
+package moldau.client.engine.admin;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import moldau.client.Refused;
+
+/// The result or the error of each key of a [BulkCall], in the order of its keys.
+public final class KeyedResults<K, V> {
+    private record Result<V>(V value, RuntimeException failure) {}
+
+    private final Map<K, Result<V>> results = new LinkedHashMap<>();
+
+    KeyedResults() {}
+
+    void succeed(K key, V value) {
+        results.put(key, new Result<>(value, null));
+    }
+
+    void fail(K key, RuntimeException failure) {
+        results.put(key, new Result<>(null, failure));
+    }
+
+    /// Returns a key's result, or throws what a call for that key alone would have thrown.
+    public V get(K key) {
+        Result<V> result = results.get(key);
+        if (result == null) throw new IllegalArgumentException(key + " was not asked for");
+        if (result.failure != null) throw result.failure;
+        return result.value;
+    }
+
+    /// Returns the results of all keys, or throws the first error.
+    public Map<K, V> all() {
+        return without(_ -> false);
+    }
+
+    /// As [#all], but leaves out the keys that have this error.
+    public Map<K, V> allExcept(short error) {
+        return without(failure -> failure instanceof Refused it && it.code() == error);
+    }
+
+    /// Leaves out the keys that the cluster has refused.
+    ///
+    /// @throws Unreachable if a key has no response
+    public Map<K, V> accepted() {
+        return without(failure -> failure instanceof Refused);
+    }
+
+    /// Leaves out all keys that have failed.
+    public Map<K, V> successes() {
+        return without(_ -> true);
+    }
+
+    private Map<K, V> without(Predicate<RuntimeException> isLeftOut) {
+        var found = new LinkedHashMap<K, V>();
+        results.forEach((key, result) -> {
+            if (result.failure == null || !isLeftOut.test(result.failure)) found.put(key, get(key));
+        });
+        return found;
+    }
+
+    /// Converts the results, and keeps the errors.
+    public <W> KeyedResults<K, W> map(Function<V, W> conversion) {
+        var converted = new KeyedResults<K, W>();
+        results.forEach((key, result) -> {
+            if (result.failure == null) converted.succeed(key, conversion.apply(result.value));
+            else converted.fail(key, result.failure);
+        });
+        return converted;
+    }
+}
