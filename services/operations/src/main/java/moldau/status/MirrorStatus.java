@@ -2,6 +2,7 @@ package moldau.status;
 
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,8 +32,9 @@ import moldau.wire.mirror.TopicMirror;
 /// @param partitions those whose leader has answered, by topic and number
 /// @param unknown the partitions whose leader has not
 /// @param registry the address from which schemas are imported, without its credentials; null if none is known
+/// @param steps none if the mirror has ended, or the broker that manages it has not reported them
 public record MirrorStatus(MirrorDefinition definition, List<String> topics, List<MirrorProgress> partitions,
-        List<TopicPartition> unknown, List<MirrorReport.Note> notes, String registry) {
+        List<TopicPartition> unknown, List<MirrorReport.Note> notes, String registry, List<MirrorReport.Step> steps) {
     private static final int TOPICS_AT_ONCE = 500;
     private static final int ANSWER_MS = 3_000;
 
@@ -93,9 +95,11 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
             MirrorDefinition mirror, Map<Integer, MirrorReport> reports, List<MetadataResponse.Topic> topics) {
         var byLeader = new HashMap<String, MirrorProgress>();
         var notes = new LinkedHashSet<MirrorReport.Note>();
+        var steps = new LinkedHashMap<String, MirrorReport.Step>();
         reports.forEach((broker, report) -> {
             for (MirrorProgress each : report.partitions()) byLeader.put(broker + " " + each.name(), each);
             report.notes().stream().filter(each -> each.mirror().equals(mirror.name())).forEach(notes::add);
+            for (var each : report.steps()) if (each.mirror().equals(mirror.name())) steps.put(each.name(), each);
         });
         var known = new TreeMap<TopicPartition, MirrorProgress>();
         var unknown = new TreeSet<TopicPartition>();
@@ -110,7 +114,8 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
         String registry = reports.values().stream().map(each -> each.registries().get(mirror.name()))
                 .filter(Objects::nonNull).findFirst().orElse(null);
         return new MirrorStatus(mirror, topics.stream().map(MetadataResponse.Topic::name).toList(),
-                List.copyOf(known.values()), List.copyOf(unknown), List.copyOf(notes), registry);
+                List.copyOf(known.values()), List.copyOf(unknown), List.copyOf(notes), registry,
+                List.copyOf(steps.values()));
     }
 
     /// Moves a mirror to another phase.

@@ -15,7 +15,9 @@ import moldau.wire.message.DescribeConfigsResponse;
 /// @param partitions the mirrored partitions that the broker leads
 /// @param notes from the mirrors that the broker manages
 /// @param registries the address from which each mirror imports schemas, without its credentials
-public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Map<String, String> registries) {
+/// @param steps of the mirrors that the broker manages
+public record MirrorReport(
+        List<MirrorProgress> partitions, List<Note> notes, Map<String, String> registries, List<Step> steps) {
     public static final String KEY = "moldau.mirrors";
     public static final MirrorReport EMPTY = new MirrorReport(List.of(), List.of());
 
@@ -25,6 +27,7 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
     /// note.
     private static final String LEFT_OUT_NOTE = KEY + ".left.out";
     private static final String REGISTRY = KEY + ".registry.";
+    private static final String STEP = KEY + ".step";
     private static final byte BROKER = 4;
     private static final int TEXT_MAX = 4_000;
 
@@ -51,8 +54,13 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
 
     public record Note(String mirror, Kind kind, String text) {}
 
+    /// One of the steps that copy what is not a record, such as the groups or the schemas.
+    ///
+    /// @param lagMs how long ago the source was in the state that the step last copied in full; -1 if that is not known
+    public record Step(String mirror, String name, long lagMs) {}
+
     public MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
-        this(partitions, notes, Map.of());
+        this(partitions, notes, Map.of(), List.of());
     }
 
     public static DescribeConfigsRequest request(int broker) {
@@ -68,6 +76,7 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
                     each.mirror + ' ' + each.kind.name() + ' ' + each.text));
         }
         registries.forEach((mirror, address) -> rows.add(row(REGISTRY + mirror, address)));
+        for (Step each : steps) rows.add(row(STEP, each.mirror + ' ' + each.name + ' ' + each.lagMs));
         return rows;
     }
 
@@ -78,12 +87,13 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
 
     /// @throws Malformed if a row is not one that [#encode] writes
     public static MirrorReport decode(List<DescribeConfigsResponse.Config> rows) {
-        var report = new MirrorReport(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
+        var report = new MirrorReport(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
         for (DescribeConfigsResponse.Config each : rows) {
             String text = each.value() == null ? "" : each.value();
             if (each.name().startsWith(REGISTRY)) report.registries.put(each.name().substring(REGISTRY.length()), text);
             try {
                 if (each.name().equals(PARTITION)) report.partitions.add(MirrorProgress.decode(text));
+                if (each.name().equals(STEP)) report.steps.add(step(text.split(" ")));
                 boolean isNote = each.name().equals(NOTE) || each.name().equals(LEFT_OUT_NOTE);
                 if (isNote) report.notes.add(note(text.split(" ", 3)));
             } catch (IllegalArgumentException _) {
@@ -91,6 +101,11 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Ma
             }
         }
         return report;
+    }
+
+    private static Step step(String[] fields) {
+        if (fields.length < 3) throw new IllegalArgumentException("too few fields");
+        return new Step(fields[0], fields[1], Long.parseLong(fields[2]));
     }
 
     private static Note note(String[] fields) {

@@ -22,7 +22,8 @@ import moldau.wire.message.OffsetFetchResponse;
 final class GroupOffsetReader {
     /// The last version that asks for one group. Apache Kafka 2.8 has no later one.
     private static final int ONE_GROUP = 7;
-    private static final int AT_ONCE = 50;
+    /// A link sends so many requests without waiting for a response, so they take one round trip.
+    private static final int AT_ONCE = 250;
 
     private GroupOffsetReader() {}
 

@@ -34,7 +34,7 @@ final class GroupSettingsCopier {
         return MirrorFailure.ifSupported(listed, ListConfigResourcesResponse.DEFAULT).thenCompose(answer -> {
             var groups = new TreeSet<>(rules.groups(answer));
             groups.addAll(seen.keySet());
-            return LoopFutures.inChunks(groups, AT_ONCE, chunk -> source
+            return LoopFutures.inChunks(groups, SourceCluster.DESCRIBED_AT_ONCE, chunk -> source
                     .askAny(GroupSettingChanges.describe(chunk), DescribeConfigsResponse.class)
                     .thenAccept(described -> described.results().forEach(each ->
                             theirs.compute(each.resourceName(), (_, _) -> rules.theirs(each, source.mayRunMoldau)))));

@@ -27,6 +27,7 @@ public final class MirrorBoard {
 
     private final Map<Integer, List<MirrorProgress>> byLoop = new ConcurrentSkipListMap<>();
     private volatile List<MirrorReport.Note> notes = List.of();
+    private volatile List<MirrorReport.Step> steps = List.of();
     private volatile Map<String, String> registries = Map.of();
     private final Map<String, Allowance> throttles = new HashMap<>();
     private volatile SchemaImporter importer = (_, _) -> CompletableFuture.failedFuture(
@@ -64,8 +65,9 @@ public final class MirrorBoard {
         byLoop.put(loop, partitions);
     }
 
-    void post(List<MirrorReport.Note> all) {
-        notes = all;
+    void post(List<MirrorReport.Note> allNotes, List<MirrorReport.Step> allSteps) {
+        notes = allNotes;
+        steps = allSteps;
     }
 
     void postRegistries(Collection<MirrorDefinition> mirrors) {
@@ -75,7 +77,7 @@ public final class MirrorBoard {
     }
 
     public MirrorReport report() {
-        return new MirrorReport(byLoop.values().stream().flatMap(List::stream).toList(), notes, registries);
+        return new MirrorReport(byLoop.values().stream().flatMap(List::stream).toList(), notes, registries, steps);
     }
 
     public void tell(Readings to) {

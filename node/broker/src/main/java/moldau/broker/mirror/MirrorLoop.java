@@ -225,16 +225,18 @@ public final class MirrorLoop implements Component {
             return ends;
         });
         var notes = new ArrayList<MirrorReport.Note>();
+        var steps = new ArrayList<MirrorReport.Step>();
         ours.forEach((name, mirror) -> {
             MirrorManager manager = managers.computeIfAbsent(
                     name, _ -> new MirrorManager(shard, job, parts.node(), parts.board(), target, this::connect));
             manager.tick(mirror);
             notes.addAll(manager.notes(name));
+            steps.addAll(manager.steps(mirror));
             if (unusable.containsKey(name)) {
                 notes.add(new MirrorReport.Note(name, MirrorReport.Kind.PROBLEM, unusable.get(name)));
             }
         });
-        parts.board().post(notes);
+        parts.board().post(notes, steps);
     }
 
     @Override

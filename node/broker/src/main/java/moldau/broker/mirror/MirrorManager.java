@@ -1,6 +1,7 @@
 package moldau.broker.mirror;
 
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,17 +25,15 @@ import org.slf4j.LoggerFactory;
 
 /// Periodically copies everything of one mirror but its records, and drives its promotion. It stores nothing but the
 /// source's cluster id: every round compares the two clusters again, so another broker can take over at any moment.
+///
+/// A round looks at the source's topics, and begins each [CopyStep] that is due. It does not wait for them, so a slow
+/// step holds up only itself.
 final class MirrorManager {
     private static final Logger LOG = LoggerFactory.getLogger(MirrorManager.class);
     private static final long ROUND_MS = 3_000;
     private static final long PROMOTION_ROUND_MS = 500;
-    /// Settings, ACLs, quotas and schemas change seldom, and are many.
-    private static final long SETTINGS_MS = 15_000;
     private static final String SOURCE = "source";
     private static final String SOURCE_ID = "source id";
-    private static final String TOPICS = "topics";
-    private static final String GROUPS = "groups";
-    private static final String ACCESS = "access";
     private static final String PROMOTION = "promotion";
 
     private final Shard shard;
@@ -48,6 +47,7 @@ final class MirrorManager {
     private final Promotion promotion;
     private final TopicRelease release;
     private final Seldom logged;
+    private final Map<CopyStep, StepSchedule> schedules = new EnumMap<>(CopyStep.class);
     /// From the last run of each step.
     private final Map<String, MirrorNotes> notes = new TreeMap<>();
     private MirrorDefinition last;
@@ -75,11 +75,13 @@ final class MirrorManager {
         this.promotion = new Promotion(target, groups, shard.clock());
         this.release = new TopicRelease(target, groups, shard.clock());
         this.logged = new Seldom(shard.clock());
+        for (CopyStep each : CopyStep.needed()) schedules.put(each, new StepSchedule(shard.clock(), each.pauseMs()));
     }
 
     void tick(MirrorDefinition mirror) {
         if (isBusy || mirror.equals(last) && shard.clock().nowMs() < dueMs) return;
-        if (!mirror.equals(last)) {
+        boolean isChanged = !mirror.equals(last);
+        if (isChanged) {
             if (last == null || last.phase() != mirror.phase()) {
                 LOG.info("Mirror {} from {} is {}", mirror.name(), mirror.sourceText(), mirror.phase());
             }
@@ -88,7 +90,7 @@ final class MirrorManager {
         }
         last = mirror;
         isBusy = true;
-        LoopFutures.finish(LoopFutures.done().thenCompose(_ -> round(mirror)).thenRun(() -> {
+        LoopFutures.finish(LoopFutures.done().thenCompose(_ -> round(mirror, isChanged)).thenRun(() -> {
             boolean hurries = mirror.phase() == MirrorPhase.PROMOTING || mirror.phase() == MirrorPhase.CLOSING;
             dueMs = shard.clock().nowMs() + (hurries ? PROMOTION_ROUND_MS : ROUND_MS);
             isBusy = false;
@@ -100,11 +102,8 @@ final class MirrorManager {
         });
     }
 
-    private CompletableFuture<Void> round(MirrorDefinition mirror) {
-        if (source != null && !(mirror.phase().copies() && source.serves(mirror))) {
-            source.close();
-            source = null;
-        }
+    private CompletableFuture<Void> round(MirrorDefinition mirror, boolean isChanged) {
+        if (source != null && !(mirror.phase().copies() && source.serves(mirror))) disconnect();
         if (mirror.phase().isOver()) {
             // The notes on what was not copied are kept, because a promotion can finish before its command first polls
             // the status.
@@ -115,13 +114,35 @@ final class MirrorManager {
         }
         if (source == null && mirror.phase().copies()) source = connector.apply(mirror);
         if (source == null) return LoopFutures.done();
+        return step(SOURCE, this::refresh).thenCompose(_ -> noteSourceId(mirror))
+                .thenCompose(_ -> beginSteps(mirror, isChanged));
+    }
+
+    private CompletableFuture<Void> beginSteps(MirrorDefinition mirror, boolean isChanged) {
         boolean isPromoting = mirror.phase() == MirrorPhase.PROMOTING;
-        boolean withSettings = shard.clock().nowMs() >= settingsDueMs;
-        if (withSettings) settingsDueMs = shard.clock().nowMs() + SETTINGS_MS;
-        CompletableFuture<Void> round = step(SOURCE, this::refresh).thenCompose(_ -> noteSourceId(mirror));
-        for (CopyStep each : CopyStep.needed()) round = round.thenCompose(_ -> copy(each, mirror, withSettings));
-        return round.thenCompose(
-                _ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : LoopFutures.done());
+        CompletableFuture<Void> created = begin(CopyStep.TOPICS, mirror);
+        // The topics decide which groups, ACLs and schemas belong to a new or changed mirror.
+        return (isChanged || isPromoting ? created : LoopFutures.done()).thenCompose(_ -> {
+            for (CopyStep each : schedules.keySet()) if (each != CopyStep.TOPICS) begin(each, mirror);
+            if (!isPromoting) return LoopFutures.done();
+            // A promotion commits offsets itself, and no older ones may follow.
+            return schedules.get(CopyStep.GROUPS).run()
+                    .thenCompose(_ -> step(PROMOTION, said -> promote(mirror, said)));
+        });
+    }
+
+    /// Begins a step if it is due, and returns its last run.
+    private CompletableFuture<Void> begin(CopyStep what, MirrorDefinition mirror) {
+        StepSchedule schedule = schedules.get(what);
+        // Coordinators can be asked although the one broker that was asked for the topics has not answered.
+        boolean knowsSource = !isUnfinished(SOURCE)
+                || what == CopyStep.GROUPS && source.whyReplaced() == null && !source.brokers().isEmpty();
+        if (knowsSource && schedule.isDue(mirror)) {
+            schedule.begin(mirror, () -> step(what.word(), said -> copy(what, mirror, said))
+                    .thenApply(_ -> !isUnfinished(what.word())));
+            LoopFutures.finish(schedule.run(), shard.loop(), guard);
+        }
+        return schedule.run();
     }
 
     private CompletableFuture<Void> refresh(MirrorNotes said) {
@@ -140,34 +161,29 @@ final class MirrorManager {
                 ? target.alter(ConfigResource.ALL_BROKERS, Map.of(key, source.clusterId())) : LoopFutures.done());
     }
 
-    private CompletableFuture<Void> copy(CopyStep what, MirrorDefinition mirror, boolean withSettings) {
-        boolean withTopicSettings = withSettings || mirror.phase() == MirrorPhase.PROMOTING;
+    private CompletableFuture<Void> copy(CopyStep what, MirrorDefinition mirror, MirrorNotes said) {
         return switch (what) {
-            case TOPICS -> isUnfinished(SOURCE) ? LoopFutures.done()
-                    : step(TOPICS, said -> topics.copy(mirror, source, withTopicSettings, said));
-            case ACCESS -> withSettings ? copyAccess(mirror) : LoopFutures.done();
-            case GROUPS -> source.whyReplaced() != null ? LoopFutures.done()
-                    : step(GROUPS, said -> groups.copy(mirror, source, said));
+            case TOPICS -> copyTopics(mirror, said);
+            case GROUPS -> groups.copy(mirror, source, said);
+            case ACCESS -> copyAccess(mirror, said);
+            case SCHEMAS -> what.copiesFor(mirror) ? importSchemas(mirror) : LoopFutures.done();
         };
+    }
+
+    private CompletableFuture<Void> copyTopics(MirrorDefinition mirror, MirrorNotes said) {
+        boolean withSettings = shard.clock().nowMs() >= settingsDueMs || mirror.phase() == MirrorPhase.PROMOTING;
+        if (withSettings) settingsDueMs = shard.clock().nowMs() + CopyStep.SELDOM_MS;
+        return topics.copy(mirror, source, withSettings, said);
     }
 
     /// A source can be rebuilt with its old cluster id, which containers have by default. It then has none of its
     /// topics any more, so ACLs and quotas are compared only right after a look at the topics.
-    private CompletableFuture<Void> copyAccess(MirrorDefinition mirror) {
-        if (isUnfinished(SOURCE)) {
-            settingsDueMs = Long.MIN_VALUE;
-            return LoopFutures.done();
-        }
+    private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
         Set<String> ids = source.topics().stream().map(SourceCluster.Topic::id).collect(Collectors.toSet());
         if (!sourceTopicIds.isEmpty() && Collections.disjoint(sourceTopicIds, ids)) access.forgetSeen();
         sourceTopicIds = ids;
-        return step(ACCESS, said -> copyAccess(mirror, said));
-    }
-
-    private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
         return CompletableFuture.allOf(access.copy(mirror, source, said), groups.checkRights(mirror, source, said),
-                topics.findHidden(mirror, source, said),
-                mirror.registry() == null ? LoopFutures.done() : importSchemas(mirror));
+                topics.findHidden(mirror, source, said));
     }
 
     private CompletableFuture<Void> importSchemas(MirrorDefinition mirror) {
@@ -177,12 +193,10 @@ final class MirrorManager {
     }
 
     private CompletableFuture<Void> promote(MirrorDefinition mirror, MirrorNotes said) {
-        if (isUnfinished(SOURCE) || isUnfinished(TOPICS)) said.waiting("not all topics are copied");
-        if (isUnfinished(GROUPS)) said.waiting("not all groups are copied");
-        if (isUnfinished(ACCESS)) {
-            said.waiting("not all ACLs, quotas and schemas are copied");
-            settingsDueMs = Long.MIN_VALUE;
-        }
+        schedules.forEach((what, schedule) -> {
+            boolean isUnseen = what == CopyStep.TOPICS && isUnfinished(SOURCE);
+            if (isUnseen || !schedule.isLevel(mirror)) said.waiting("not all " + what.things + " are copied");
+        });
         if (!mirror.acceptsLeftOut() && notes.values().stream().anyMatch(MirrorNotes::hasLeftOut)) {
             said.waiting("something is left out. Remove the cause, or promote with --accept-left-out");
         }
@@ -212,6 +226,12 @@ final class MirrorManager {
         return notes.values().stream().flatMap(each -> each.of(mirror).stream()).distinct().toList();
     }
 
+    List<MirrorReport.Step> steps(MirrorDefinition mirror) {
+        if (mirror.phase().isOver()) return List.of();
+        return schedules.keySet().stream().filter(each -> each.copiesFor(mirror))
+                .map(each -> new MirrorReport.Step(mirror.name(), each.word(), schedules.get(each).lagMs())).toList();
+    }
+
     /// Whether a round that asks the source is holding up a failover. Each of its many requests may wait for a source
     /// that is gone, so a new manager takes over. What this one still sends is as harmless as any late request.
     boolean holdsUp(MirrorDefinition mirror) {
@@ -225,9 +245,16 @@ final class MirrorManager {
                 && !(last.sourceClusterId().isEmpty() && source != null && source.serves(mirror));
     }
 
-    /// A step that is under way would connect again, so the connections are closed when it has ended.
     void close() {
         isClosed = true;
-        if (source != null && !isBusy) source.close();
+        if (source != null && !isBusy) disconnect();
+    }
+
+    /// A step that is under way would connect again, so the connections are closed when all have ended.
+    private void disconnect() {
+        SourceCluster former = source;
+        source = null;
+        CompletableFuture.allOf(schedules.values().stream().map(StepSchedule::run).toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, _) -> former.close());
     }
 }

@@ -86,6 +86,11 @@ final class MirroredPartition {
     private EpochEnd probe;
     /// The epoch of the last batch, where the log itself names a later epoch without batches; else -1.
     private int agreedEpoch = -1;
+    /// The leader that was asked last, if the fetch had the epoch of the last batch; else null.
+    private SourceCluster.Leader askedWithEpoch;
+    /// A leader that refuses every fetch with an epoch, as it does for a topic that was set back to a format before
+    /// Kafka 0.11. Its log is compared by the [LastBatch] instead. Null if none has refused.
+    private SourceCluster.Leader withoutEpochs;
     /// Null until the source first answers.
     private TombstoneGuard tombstones;
     private final MissedDeletions deletions = new MissedDeletions();
@@ -142,10 +147,10 @@ final class MirroredPartition {
         return purpose() == FetchPurpose.COPY || purpose() == FetchPurpose.VERIFY_LAST_BATCH;
     }
 
-    private void chooseWhetherToVerify() {
+    private void chooseWhetherToVerify(boolean lacksEpochs) {
         assert fetchesFromEnd() : partition + " would abandon " + purpose();
         // Under a low throttle every response is old, so age alone never causes two verifications in a row.
-        boolean verifies = partition.mirror().sourceId().isEmpty() && LastBatch.exists(partition.log())
+        boolean verifies = (lacksEpochs || partition.mirror().sourceId().isEmpty()) && LastBatch.exists(partition.log())
                 && (sourceLog == SourceLog.UNVERIFIED
                         || chosenPurpose == FetchPurpose.COPY && lag.responseAgeMs(nowMs()) > TRUSTED_MS);
         chosenPurpose = verifies ? FetchPurpose.VERIFY_LAST_BATCH : FetchPurpose.COPY;
@@ -211,16 +216,18 @@ final class MirroredPartition {
     }
 
     FetchRequest.Partition request(SourceCluster.Leader leader, int bytesMax, boolean withEpoch) {
-        if (fetchesFromEnd()) chooseWhetherToVerify();
+        boolean lacksEpochs = fetchesFromEnd() && leader.equals(withoutEpochs);
+        if (fetchesFromEnd()) chooseWhetherToVerify(lacksEpochs);
         EpochEnd from = switch (purpose()) {
             case FIND_DIVERGENCE -> probe;
             case VERIFY_LAST_BATCH -> new EpochEnd(lastEpoch(), partition.log().endOffset() - 1);
             case RECOUNT -> new EpochEnd(-1, tombstones.recountOffset());
             case COPY -> new EpochEnd(lastEpoch(), partition.log().endOffset());
         };
+        int epoch = withEpoch && !lacksEpochs ? from.epoch() : -1;
+        askedWithEpoch = epoch >= 0 ? leader : null;
         return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
-                .withFetchOffset(from.endOffset())
-                .withLastFetchedEpoch(withEpoch ? from.epoch() : -1).withPartitionMaxBytes(bytesMax);
+                .withFetchOffset(from.endOffset()).withLastFetchedEpoch(epoch).withPartitionMaxBytes(bytesMax);
     }
 
     private int lastEpoch() {
@@ -438,7 +445,12 @@ final class MirroredPartition {
         else if (purpose == FetchPurpose.VERIFY_LAST_BATCH && start == ours) verified();
         else if (start > ours) overtaken(start);
         else if (end < ours) truncated(end);
-        else waits("the source refuses offset " + ours);
+        else refusedWithinLog(ours);
+    }
+
+    private void refusedWithinLog(long offset) {
+        if (askedWithEpoch != null) withoutEpochs = askedWithEpoch;
+        waits("the source refuses offset " + offset);
     }
 
     private void overtaken(long start) {

@@ -55,6 +55,8 @@ final class SourceCluster implements BrokerCalls {
     static final int ANSWER_MS = LinkTimes.STANDARD.of(Purpose.MIRRORING).answerMs();
     static final long LATEST = -1;
     static final long EARLIEST = -2;
+    /// The settings of so many topics or groups make a response of about a megabyte.
+    static final int DESCRIBED_AT_ONCE = 500;
     /// A topic is gone when so many answers in a row do not have it.
     private static final int MISSES_MAX = 3;
     /// The last version of Metadata that tells what the user may do on the cluster.

@@ -63,8 +63,8 @@ final class TopicCopier {
             }
         }
         return LoopFutures.each(grown, AT_ONCE, each -> LoopFutures.noting(grow(each), notes::problem))
-                .thenCompose(
-                        _ -> LoopFutures.inChunks(described, AT_ONCE, chunk -> describe(mirror, source, chunk, notes)))
+                .thenCompose(_ -> LoopFutures.inChunks(
+                        described, SourceCluster.DESCRIBED_AT_ONCE, chunk -> describe(mirror, source, chunk, notes)))
                 .thenRun(() -> noteSettings(source, notes));
     }
 

@@ -2,6 +2,7 @@ package moldau.cli.mirror;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -49,6 +50,13 @@ final class MirrorListing {
         for (MirrorReport.Note each : status.notes()) {
             terminal.out().println(each.kind() + ": " + MirrorCommand.printable(each.text()));
         }
+        printSteps(terminal, status);
+    }
+
+    static void printSteps(Terminal terminal, MirrorStatus status) {
+        if (status.steps().isEmpty()) return;
+        MirrorCommand.say(terminal, "behind: " + status.steps().stream()
+                .map(each -> each.name() + ' ' + seconds(each.lagMs())).collect(Collectors.joining(", ")));
     }
 
     private static Table topics(MirrorStatus status) {
@@ -109,6 +117,11 @@ final class MirrorListing {
         json.endList().beginList("notes");
         for (MirrorReport.Note each : status.notes()) {
             json.begin().put("kind", each.kind().toString()).put("text", each.text()).end();
+        }
+        json.endList().beginList("steps");
+        for (MirrorReport.Step each : status.steps()) {
+            put(json.begin().put("name", each.name()), "lagMs", each.lagMs());
+            json.end();
         }
         return json.endList().end();
     }
