@@ -284,6 +284,16 @@ sections:
           lost and changed files.
         apache: It deletes the file at its start.
         older: The same.
+      - names:
+          - <partition>/moldau-resume-point.deleted
+          - <partition>/moldau-resume-point-next.deleted
+          - <partition>/moldau-resume-point-revoked.deleted
+        since: 0.8.0
+        purpose: >-
+          The place inside a segment at which a recovery begins, with the lengths of the indexes and the producers' state.
+          The second file is about to replace the first, and the third is one that a truncation has outdated.
+        apache: It deletes the files at its start, and recovers whole segments.
+        older: The same.
       - names: [<partition>/moldau-purged-<offset>.deleted]
         since: 0.6.0
         purpose: Compaction has removed tombstones or transaction markers below this offset.

@@ -90,6 +90,7 @@ import moldau.broker.upkeep.Compactors;
 import moldau.broker.upkeep.LogUpkeep;
 import moldau.broker.upkeep.Scrubber;
 import moldau.broker.upkeep.Scrubbers;
+import moldau.broker.upkeep.SteadyFlushes;
 import moldau.wire.message.Api;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -131,7 +132,7 @@ final class BrokerLoop {
                     WriteTxnMarkers markers,
             ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
             SlowNodes slowNodes, RefillRoom refillRoom, BrokerObserver observer,
-            List<Brokers> ofTransactions, List<Brokers> ofShareGroups) {}
+            List<Brokers> ofTransactions, List<Brokers> ofShareGroups, SteadyFlushes flushes) {}
 
     /// @param settings gets each metadata change before replication does, so that settings such as throttles are
     ///     current
@@ -166,7 +167,7 @@ final class BrokerLoop {
                 ? new Compactors(shard, directories, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective(), keyTableBytes))
                 : null;
-        this.upkeep = new LogUpkeep(shard, assigned, common.checkpoints(),
+        this.upkeep = new LogUpkeep(shard, assigned, common.checkpoints(), common.flushes(),
                 () -> LogUpkeep.Pace.of(configs.layers(shard.image()).effective()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));

@@ -72,6 +72,7 @@ import moldau.broker.storage.StrayLogs;
 import moldau.broker.tier.BrokerTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
+import moldau.broker.upkeep.SteadyFlushes;
 import moldau.broker.upkeep.StrayCleanup;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
@@ -186,7 +187,7 @@ final class BrokerSide {
                 }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
                 queueRoom, refusedTopics, mirrors, slowNodes, new RefillRoom(), observer,
-                new ArrayList<>(), new ArrayList<>());
+                new ArrayList<>(), new ArrayList<>(), new SteadyFlushes());
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);

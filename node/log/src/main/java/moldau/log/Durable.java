@@ -117,6 +117,11 @@ final class Durable {
         return end < recoveryPoint || end == recoveryPoint && !ownDirectory.is();
     }
 
+    /// Whether flushes have covered the batches below `offset`, and so many [#directoryChanges].
+    boolean hasFlushed(long offset, int directoryChanges) {
+        return recoveryPoint >= offset && ownDirectory.synced >= directoryChanges;
+    }
+
     boolean isFlushOwed() {
         return isFlushOwed;
     }
@@ -201,6 +206,7 @@ final class Durable {
         rollMarkers.deleted(flush.rollMarkers);
         recoveryPoint = Math.max(recoveryPoint, Math.min(flush.upTo(), log.endOffset()));
         flushedMs = nowMs;
+        log.resumePoints().publishIfFlushed();
         return recoveryPoint;
     }
 

@@ -100,9 +100,14 @@ final class Entries {
 
     /// Drops all entries, whatever the file holds.
     void reset(Workbench bench) {
+        resetTo(bench, 0);
+    }
+
+    /// Keeps the first `count` entries of the file, whatever follows them.
+    void resetTo(Workbench bench, int count) {
         if (bench.pageOwner == this) bench.pageOwner = null;
-        if (bench.disk.exists(handle.path)) bench.writing(handle).truncate(0);
-        stored = 0;
+        if (bench.disk.exists(handle.path)) bench.writing(handle).truncate((long) count * entryBytes);
+        stored = count;
         if (tail != null) tail.clear();
     }
 

@@ -7,7 +7,7 @@ public enum Finding {
     SWAP_OF_SEGMENT,
     /// A `.log.cleaned` at or below its base offset shows that the compaction had not renamed all its results.
     CLEANING_UNFINISHED,
-    /// It is a [Seal], or the note of [Purges] or of a [CleaningProgress].
+    /// It is a [Seal], a [ResumePoint], or the note of [Purges] or of a [CleaningProgress].
     NOTE,
     /// Its name ends with `.deleted`, `.cleaned`, `.swap` or `.tmp`.
     LEFTOVER,
@@ -52,6 +52,16 @@ public enum Finding {
     /// The last batch has a later epoch than `leader-epoch-checkpoint` knows.
     EPOCHS_BEHIND,
     START_ABOVE_END,
+
+    // About the resume point.
+    /// Its file has a wrong size, version or checksum.
+    MALFORMED,
+    /// Its segment was deleted or compacted, or a recovery would begin with a later one anyway.
+    OVERTAKEN,
+    /// The log has a [Gap], or a segment between the recovery point and the resume point does not match its seal.
+    EARLIER_SEGMENT_DIFFERS,
+    /// Its segment, an index of that or `leader-epoch-checkpoint` does not have what it had at that point.
+    PREFIX_DIFFERS,
 
     // About a segment that a recovery reaches, and the one before it.
     CONTIGUOUS,

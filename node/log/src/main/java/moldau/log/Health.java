@@ -63,6 +63,7 @@ public final class Health {
     /// @param damage what cannot be read is not given to readers from now on; null: all is
     public void damage(Damage damage) {
         this.damage = damage;
+        if (damage != null) log.resumePoints().foundCorrupt(damage.segment());
     }
 
     /// What readers are not given; null for nothing.
@@ -91,6 +92,7 @@ public final class Health {
         Segment segment = segmentOf(mend.damage().segment());
         if (segment.baseOffset != mend.damage().segment()) return false;
         mend.write(segment, log.bench());
+        log.resumePoints().mended(segment.baseOffset);
         repairs++;
         // A compaction that is under way may have read the corrupt bytes.
         revised();
@@ -108,6 +110,7 @@ public final class Health {
         if (log.losses().firstGap() != null || segment.baseOffset > log.recoveryPoint()) return false;
         if (segment == log.segments.active() && !(log.tip.isIdle() && log.roll(nowMs))) return false;
         long end = log.segments.endOf(log.segments.floor(segment.baseOffset), log.endOffset());
+        log.resumePoints().revokeAbove(0);
         segment.markLost(log.bench(), end);
         log.losses().add(new Gap(log, segment, corrupt.offset(), end));
         segment.truncate(log.bench(), corrupt.position(), corrupt.offset());

@@ -66,6 +66,7 @@ public final class Log {
     private final Losses losses = new Losses(this);
     private final Purges purges = new Purges(this);
     private final EpochNote epochNote = new EpochNote(this);
+    private final ResumePoints resumePoints = new ResumePoints(this);
 
     Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings) {
         this.disk = disk;
@@ -521,6 +522,10 @@ public final class Log {
 
     public Purges purges() {
         return purges;
+    }
+
+    public ResumePoints resumePoints() {
+        return resumePoints;
     }
 
     public EpochNote epochNote() {

@@ -16,6 +16,8 @@ import moldau.wire.batch.Batch;
 ///   0 ........ 500 ........ 900 .... 950 ####
 ///   trusted    read whole   read up to 950, which fails its checksum: the log ends there
 /// ```
+///
+/// With a [ResumePoint] at 930, it would read only from there.
 final class LogRecovery {
     private final OpeningScene scene;
     private final Offcuts offcuts;
@@ -24,6 +26,8 @@ final class LogRecovery {
     private final Workbench bench;
     private final OpeningHints hints;
     private final int first;
+    /// The part of the first segment that is not read; null if all of it is.
+    private SegmentPrefix skipped;
     /// As of the batches that were accepted so far.
     private Producers producers;
     private long endOffset;
@@ -51,6 +55,14 @@ final class LogRecovery {
         this.endOffset = segments.get(first).baseOffset;
     }
 
+    /// Begins at a resume point in the first segment, instead of at its base.
+    void skipTo(ResumePointCheck.Stored point) {
+        skipped = point.prefix();
+        producers = point.producers();
+        endOffset = skipped.endOffset();
+        lastEpoch = log.epochs.at(endOffset - 1);
+    }
+
     long endOffset() {
         return endOffset;
     }
@@ -60,7 +72,7 @@ final class LogRecovery {
     }
 
     long scannedBytes() {
-        return scannedBytes;
+        return scannedBytes - (skipped == null ? 0 : skipped.bytes());
     }
 
     void run() {
@@ -88,8 +100,7 @@ final class LogRecovery {
             .and(Finding.OVERLAPS, base < endOffset)
             .and(Finding.BELOW_START, scene.isBelowStart(i - 1))
             .and(Finding.SEALED, isSealed)
-            .and(Finding.SEAL_CONFIRMS,
-                isSealed && before.seal.end() == base && before.seal.bytes() == before.size(bench))
+            .and(Finding.SEAL_CONFIRMS, before.matchesSeal(bench, base))
             // A marker below the recovery point is a leftover, and Apache Kafka may have compacted the log since.
             .and(Finding.ROLL_MARKER, base > hints.recoveryPoint() && log.durable().rollMarkers().has(base))
             // The topic's policy may have changed, so it is no proof that the log was never compacted.
@@ -135,11 +146,12 @@ final class LogRecovery {
         return true;
     }
 
-    /// Begins at the base of segment `i`, whose indexes are emptied.
+    /// Begins with segment `i`, whose indexes lose all that will be read.
     private void enter(int i) {
         Segment segment = segments.get(i);
         if (i > first) meetSnapshot(segment.baseOffset);
-        segment.beginRebuild(bench);
+        if (i == first && skipped != null) segment.resumeRebuild(bench, skipped);
+        else segment.beginRebuild(bench);
         endOffset = Math.max(endOffset, segment.baseOffset);
     }
 

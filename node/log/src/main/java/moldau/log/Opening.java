@@ -24,6 +24,7 @@ import moldau.wire.batch.Batch;
 /// | Leftovers go, and an interrupted compaction is finished or undone. | this one, [Swaps] |
 /// | Segments are compared with their seals. | [SealCheck] |
 /// | The indexes of closed segments are checked. | [IndexCheck] |
+/// | The resume point is compared with the files. | [ResumePointCheck] |
 /// | The end of the log is looked at, and read as far back as it is in doubt. | this one, [LogRecovery] |
 /// | The start offset, the epochs and the producers are fitted to what is left. | this one |
 ///
@@ -41,6 +42,7 @@ final class Opening {
     private final SealCheck seals;
     private final Offcuts offcuts;
     private final IndexCheck indexes;
+    private final ResumePointCheck resumePoint;
 
     /// What a cut would cost.
     ///
@@ -75,6 +77,7 @@ final class Opening {
         this.seals = new SealCheck(scene);
         this.offcuts = new Offcuts(scene);
         this.indexes = new IndexCheck(scene, offcuts);
+        this.resumePoint = new ResumePointCheck(scene);
     }
 
     /// The rows of the table that have decided something so far.
@@ -124,8 +127,8 @@ final class Opening {
     private FindingSet lookAtFile(String name) {
         boolean isLeftover = name.endsWith(SegmentFiles.DELETED) || name.endsWith(SegmentFiles.CLEANED)
             || name.endsWith(SegmentFiles.SWAP) || name.endsWith(SmallFile.TEMPORARY);
-        boolean isNote = isLeftover
-            && (seals.found(name) || Purges.FILE.matches(name) || CleaningProgress.parse(name) != null);
+        boolean isNote = isLeftover && (seals.found(name) || ResumePointCheck.isNote(name)
+            || Purges.FILE.matches(name) || CleaningProgress.parse(name) != null);
         long indexed = SegmentFiles.offsetOfIndex(name);
         return FindingSet.NONE
             .and(Finding.NOTE, isNote)
@@ -199,13 +202,14 @@ final class Opening {
         return switch (scene.decide(OnEnd.class, found.and(Finding.EPOCHS_MISSING, !hasEpochs))) {
             case READ_NOTHING -> {
                 long end = lastBatch() == null ? active.baseOffset : lastBatch().nextOffset();
+                resumePoint.check(segments.recoveredFrom(end));
                 yield new End(end, end, null, 0);
             }
             case READ_FROM_RECOVERY_POINT -> recoverFrom(Math.max(0, hints.recoveryPoint()));
-            case READ_ACTIVE_SEGMENT -> recoverFrom(active.baseOffset);
+            case READ_ACTIVE_SEGMENT -> rereadFrom(active.baseOffset);
             case READ_FROM_LAST_EPOCH ->
-                recoverFrom(log.epochs.count() == 0 ? 0 : log.epochs.start(log.epochs.count() - 1));
-            case READ_ALL -> recoverFrom(0);
+                rereadFrom(log.epochs.count() == 0 ? 0 : log.epochs.start(log.epochs.count() - 1));
+            case READ_ALL -> rereadFrom(0);
         };
     }
 
@@ -228,16 +232,28 @@ final class Opening {
         return segments.active().size(bench) == 0 ? null : bench.scan.batch();
     }
 
+    /// No crash explains what was found, so the resume point is in doubt too.
+    private End rereadFrom(long trustedEnd) {
+        resumePoint.revoke();
+        return recoverFrom(trustedEnd);
+    }
+
     /// @param trustedEnd all below it is on the disk as it should be
     private End recoverFrom(long trustedEnd) {
         int first = segments.recoveredFrom(trustedEnd);
         // All before a lost segment was flushed, and a scan across it would end the log there.
         for (int i = first; i < segments.count(); i++) if (segments.get(i).isLost()) first = i + 1;
+        ResumePointCheck.Stored point = resumePoint.check(first);
+        if (point != null) first = segments.indexOf(point.prefix().baseOffset());
         long base = segments.get(first).baseOffset;
         long recoveryPoint = first > 0 ? Math.max(trustedEnd, base) : trustedEnd;
+        if (point != null) recoveryPoint = Math.max(recoveryPoint, point.prefix().endOffset());
         indexes.examineBefore(first);
         sortOutSnapshots(recoveryPoint, Long.MAX_VALUE);
         var recovery = new LogRecovery(scene, offcuts, first, producersBefore(base, hints.cleanEnd()));
+        // A rebuild of indexes can have found a gap, and the producers of the resume point remember its batches.
+        if (log.losses().firstGap() != null) resumePoint.revoke();
+        else if (point != null) recovery.skipTo(point);
         recovery.run();
         long end = recovery.endOffset();
         return new End(end, Math.min(recoveryPoint, end), recovery.producers(), recovery.scannedBytes());

@@ -43,6 +43,13 @@ public sealed interface OpeningAction {
         READ_ALL
     }
 
+    /// May a recovery begin at the [ResumePoint]?
+    enum OnResumePoint implements OpeningAction {
+        BELIEVE,
+        /// It is deleted, and a recovery reads whole segments.
+        REVOKE
+    }
+
     /// Does a recovery go on into the next segment?
     enum OnNextSegment implements OpeningAction {
         READ,

@@ -11,6 +11,7 @@ import static moldau.log.Finding.COMMITTED_METADATA;
 import static moldau.log.Finding.COMPACTED;
 import static moldau.log.Finding.CONTIGUOUS;
 import static moldau.log.Finding.CRASHED;
+import static moldau.log.Finding.EARLIER_SEGMENT_DIFFERS;
 import static moldau.log.Finding.EPOCHS_BEHIND;
 import static moldau.log.Finding.EPOCHS_MISSING;
 import static moldau.log.Finding.FLUSHED;
@@ -24,6 +25,7 @@ import static moldau.log.Finding.LAST;
 import static moldau.log.Finding.LEFTOVER;
 import static moldau.log.Finding.LOG_EMPTY;
 import static moldau.log.Finding.LOST;
+import static moldau.log.Finding.MALFORMED;
 import static moldau.log.Finding.MISSING;
 import static moldau.log.Finding.NOTE;
 import static moldau.log.Finding.NO_EPOCH_NEEDED;
@@ -32,7 +34,9 @@ import static moldau.log.Finding.ONLY_COPY;
 import static moldau.log.Finding.ONLY_DELETED_RECORDS;
 import static moldau.log.Finding.OUTSIDE_LOG;
 import static moldau.log.Finding.OVERLAPS;
+import static moldau.log.Finding.OVERTAKEN;
 import static moldau.log.Finding.PLACED_HERE;
+import static moldau.log.Finding.PREFIX_DIFFERS;
 import static moldau.log.Finding.RESUMES_FLUSHED;
 import static moldau.log.Finding.ROLL_MARKER;
 import static moldau.log.Finding.SEALED;
@@ -48,6 +52,7 @@ import moldau.log.OpeningAction.OnFile;
 import moldau.log.OpeningAction.OnIndexes;
 import moldau.log.OpeningAction.OnNextSegment;
 import moldau.log.OpeningAction.OnRest;
+import moldau.log.OpeningAction.OnResumePoint;
 import moldau.log.OpeningAction.OnSegment;
 import moldau.log.OpeningAction.OnSnapshot;
 import moldau.log.OpeningAction.OnStart;
@@ -62,7 +67,7 @@ import moldau.log.OpeningAction.OnTopicId;
 /// | missing or malformed | what follows |
 /// |---|---|
 /// | `.kafka_cleanshutdown` | The finding is `CRASHED`. |
-/// | `recovery-point-offset-checkpoint` | The recovery point is 0, so a crash has the whole log read. |
+/// | `recovery-point-offset-checkpoint` | The recovery point is 0, so only a [ResumePoint] shortens a recovery. |
 /// | `log-start-offset-checkpoint` | The log starts with its first segment, or where its [TierStartFile] says. |
 /// | `replication-offset-checkpoint` | The high watermark begins at the start of the log. |
 /// | `cleaner-offset-checkpoint` | The next compaction looks at the whole log. |
@@ -111,6 +116,13 @@ public enum OpeningTable {
     ACTIVE_SEGMENT_TORN(OnEnd.READ_ACTIVE_SEGMENT, TORN_TAIL),
     EPOCH_FILE_BEHIND(OnEnd.READ_FROM_LAST_EPOCH, EPOCHS_BEHIND),
     CLEAN_STOP(OnEnd.READ_NOTHING),
+
+    RESUME_POINT_MALFORMED(OnResumePoint.REVOKE, MALFORMED),
+    RESUME_POINT_OVERTAKEN(OnResumePoint.REVOKE, OVERTAKEN),
+    RESUME_POINT_AFTER_LOSS(OnResumePoint.REVOKE, EARLIER_SEGMENT_DIFFERS),
+    RESUME_POINT_OF_OTHER_BYTES(OnResumePoint.REVOKE, PREFIX_DIFFERS),
+    /// As in a closed segment, corruption below it is left to the scrubber and to the readers.
+    OTHER_RESUME_POINT(OnResumePoint.BELIEVE),
 
     NEXT_SEGMENT_FOLLOWS(OnNextSegment.READ, CONTIGUOUS),
     /// A crash has brought back a file that was cut away.

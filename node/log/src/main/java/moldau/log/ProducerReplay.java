@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Disk;
@@ -9,14 +10,16 @@ import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.ProducerReset;
 
-/// The one way to find the state of a log's producers as of an offset: from the newest good snapshot, and the batches
-/// after it. It is made by the log's owner, and reads on any thread.
+/// The one way to find the state of a log's producers as of an offset: from the newest good snapshot or
+/// [ResumePoint], and the batches after it. It is made by the log's owner, and reads on any thread.
 final class ProducerReplay {
     private final Log log;
     private final SegmentRow segments;
     private final Path directory;
     private final long[] snapshots;
     private final List<Snapshots.Queued> queued;
+    /// Null if the log has none.
+    private final SegmentPrefix resumePoint;
     private final long passedBefore;
     private final long expiredMs;
     private final Producers producers = new Producers();
@@ -36,6 +39,7 @@ final class ProducerReplay {
         this.directory = log.directory();
         this.snapshots = log.snapshots.offsets().descendingSet().stream().mapToLong(Long::longValue).toArray();
         this.queued = log.snapshots.queue();
+        this.resumePoint = log.resumePoints().current();
         this.cleanEnd = cleanEnd;
         this.passedBefore = log.knownProducers().passedBefore();
         this.expiredMs = log.knownProducers().expiredMs();
@@ -95,7 +99,7 @@ final class ProducerReplay {
 
     /// @return whether there are batches to be read
     private boolean begin(Workbench bench, long upTo) {
-        long asOf = readSnapshot(bench.disk, upTo);
+        long asOf = readResumePoint(bench.disk, upTo) ? resumePoint.endOffset() : readSnapshot(bench.disk, upTo);
         // Compaction stops before open transactions, so all those of a snapshot below its end have ended. Their markers
         // may be gone, and then nothing would end them again. One that has more records begins anew with those.
         if (asOf < cleanEnd) producers.endTransactions();
@@ -104,6 +108,20 @@ final class ProducerReplay {
         Segment first = segments.open(at);
         if (from < upTo && from > first.baseOffset) position = first.find(bench, from, first.size(bench));
         return from < upTo;
+    }
+
+    /// A broker that was killed truncates many logs when it returns, and would otherwise read their segments after all.
+    ///
+    /// @return false if there is none that is nearer to `upTo` than all snapshots
+    private boolean readResumePoint(Disk disk, long upTo) {
+        boolean isNearest = resumePoint != null && resumePoint.endOffset() <= upTo
+            && resumePoint.baseOffset() >= Math.max(cleanEnd, segments.baseOffset(0))
+            && Arrays.stream(snapshots).noneMatch(each -> each >= resumePoint.endOffset() && each <= upTo);
+        return isNearest && read(disk, directory.child(ResumePoint.FILE), producers, file -> {
+            ResumePoint stored = ResumePoint.read(file);
+            if (!stored.prefix().equals(resumePoint)) throw new Malformed("the resume point has moved meanwhile");
+            stored.readProducers(file, producers);
+        });
     }
 
     /// @return its offset; -1 if there is none
@@ -128,8 +146,12 @@ final class ProducerReplay {
 
     /// @return false if the snapshot is missing or corrupt; `into` is empty then
     static boolean read(Disk disk, Path snapshot, Producers into) {
-        try (Disk.File file = disk.open(snapshot, Disk.Mode.READ)) {
-            ProducerSnapshot.read(file, into);
+        return read(disk, snapshot, into, file -> ProducerSnapshot.read(file, into));
+    }
+
+    private static boolean read(Disk disk, Path path, Producers into, Consumer<Disk.File> reader) {
+        try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
+            reader.accept(file);
             return true;
         } catch (Malformed _) {
             into.clear();

@@ -47,7 +47,11 @@ final class ProducerSnapshot {
 
     /// As above, into a file, of which only a piece is in memory at a time.
     static void write(FrozenProducers producers, Disk.File file) {
-        encode(producers.sorted(), (piece, at) -> file.write(at, piece));
+        write(producers, file, 0);
+    }
+
+    static void write(FrozenProducers producers, Disk.File file, long position) {
+        encode(producers.sorted(), (piece, at) -> file.write(position + at, piece));
     }
 
     /// @param out takes each piece with its position
@@ -101,11 +105,16 @@ final class ProducerSnapshot {
 
     /// As above, for a file of any size, of which only a piece is in memory at a time.
     static void read(Disk.File file, Producers into) {
-        long size = file.size();
+        read(file, 0, into);
+    }
+
+    static void read(Disk.File file, long position, Producers into) {
+        long size = file.size() - position;
         ByteBuffer piece = ByteBuffer.allocate((int) Math.min(size, PIECE_BYTES));
         LongFunction<ByteBuffer> pieces = at -> {
             int wanted = (int) Math.min(piece.capacity(), size - at);
-            if (file.read(at, piece.clear().limit(wanted)) < wanted) throw new Malformed("producer snapshot cut short");
+            int read = file.read(position + at, piece.clear().limit(wanted));
+            if (read < wanted) throw new Malformed("producer snapshot cut short");
             return piece.flip();
         };
         if (size <= PIECE_BYTES) decode(pieces.apply(0), into);

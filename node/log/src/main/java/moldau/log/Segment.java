@@ -45,6 +45,8 @@ final class Segment {
     /// Largest timestamp of the first batch; -1 for none.
     private long firstTimestampMs = UNKNOWN_TIME;
     private int bytesSinceEntry;
+    /// UNKNOWN unless that batch was noted in this life.
+    private int lastBatchPosition = UNKNOWN;
     /// No batch from this position on is [Bookkeeping]. Those before it may be.
     int ordinaryFrom = Integer.MAX_VALUE;
     /// Something was noted or cut in this life that [#close] has to tell the index files.
@@ -111,6 +113,7 @@ final class Segment {
             bytesSinceEntry = 0;
         }
         changed = true;
+        lastBatchPosition = position;
         size = position + batch.size();
         ordinaryFrom = Bookkeeping.is(batch) ? size : Math.min(ordinaryFrom, position);
         bytesSinceEntry += batch.size();
@@ -255,6 +258,7 @@ final class Segment {
     void forget(Workbench bench, int position, long offset) {
         changed = true;
         size = position;
+        lastBatchPosition = UNKNOWN;
         index.truncateTo(bench, offset);
         timeIndex.truncateTo(bench, offset);
         if (txnIndex != null) txnIndex.truncateTo(bench, offset);
@@ -347,6 +351,11 @@ final class Segment {
             : new Seal(baseOffset, end, Seal.LOST, seal.fullBytes(), seal.maxTimestampMs()));
     }
 
+    /// Whether it was closed with the size that it has now, when the next segment began at `end`.
+    boolean matchesSeal(Workbench bench, long end) {
+        return seal != null && seal.end() == end && seal.bytes() == size(bench);
+    }
+
     /// Whether it lacks batches that it once had.
     boolean isLost() {
         return seal != null && seal.bytes() == Seal.LOST;
@@ -418,6 +427,39 @@ final class Segment {
         maxTimestampOffset = baseOffset;
         firstTimestampMs = -1;
         bytesSinceEntry = 0;
+    }
+
+    /// Writes what the indexes have gathered, and describes the segment as it is now.
+    ///
+    /// @return null if no batch ends at `endOffset`, or the transaction index on the disk is not complete
+    SegmentPrefix prefix(Workbench bench, long endOffset) {
+        int last = lastBatchPosition != UNKNOWN ? lastBatchPosition : find(bench, endOffset - 1, size(bench));
+        if (last >= size || txnIndex != null && (txnIndex.isCorrupt() || !txnIndex.store(bench))) return null;
+        store(bench);
+        return new SegmentPrefix(baseOffset, endOffset, size, last,
+            index.entries.count(bench), timeIndex.entries.count(bench), bytesSinceEntry,
+            txnIndex == null ? 0 : txnIndex.storedCount(), abortsChecksum(),
+            firstTimestampMs, maxTimestamp(bench), maxTimestampOffset, maxTimestampPosition, ordinaryFrom);
+    }
+
+    /// Cuts the indexes back to `prefix`, to be filled by [#note] from there on.
+    void resumeRebuild(Workbench bench, SegmentPrefix prefix) {
+        assert prefix.baseOffset() == baseOffset : prefix;
+        index.entries.resetTo(bench, prefix.offsetEntries());
+        timeIndex.entries.resetTo(bench, prefix.timeEntries());
+        if (txnIndex != null) {
+            bench.writing(txnIndex.handle).truncate((long) prefix.aborts() * TxnIndex.ENTRY_BYTES);
+            txnIndex = txnIndex.firstEntries(bench, prefix.aborts());
+        }
+        changed = true;
+        size = prefix.bytes();
+        lastBatchPosition = prefix.lastBatchPosition();
+        maxTimestampMs = prefix.maxTimestampMs();
+        maxTimestampPosition = prefix.maxTimestampPosition();
+        maxTimestampOffset = prefix.maxTimestampOffset();
+        firstTimestampMs = prefix.firstTimestampMs();
+        bytesSinceEntry = prefix.bytesSinceEntry();
+        ordinaryFrom = prefix.ordinaryFrom();
     }
 
     /// Its directory goes by another name now. All files are closed.

@@ -15,6 +15,8 @@ final class Transactions {
     private Producer[] owners = new Producer[2];
     private int count;
 
+    record Ended(long firstOffset, long markerOffset) {}
+
     int count() {
         return count;
     }
@@ -25,9 +27,18 @@ final class Transactions {
 
     /// Takes over those of `other` that have ended, of which a snapshot says nothing.
     void addEnded(Transactions other) {
-        for (int i = 0; i < other.count; i++) {
-            if (other.ends[i] != OPEN) add(other.starts[i], other.ends[i], other.owners[i]);
-        }
+        other.ended().forEach(this::add);
+    }
+
+    List<Ended> ended() {
+        var ended = new ArrayList<Ended>(0);
+        for (int i = 0; i < count; i++) if (ends[i] != OPEN) ended.add(new Ended(starts[i], ends[i]));
+        return ended;
+    }
+
+    /// Nobody asks for the owner of a transaction that has ended.
+    void add(Ended ended) {
+        add(ended.firstOffset, ended.markerOffset, null);
     }
 
     private void add(long start, long end, Producer owner) {

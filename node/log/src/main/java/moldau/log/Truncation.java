@@ -42,6 +42,8 @@ final class Truncation {
     LogRead read(long wanted) {
         long offset = beforeGap(wanted);
         boolean leavesPart = offset < log.endOffset() && offset >= segments.first().baseOffset;
+        // Corruption at the cut fails the directory, and the next recovery has to find it.
+        if (leavesPart) log.resumePoints().revokeAbove(offset);
         return leavesPart && plan(offset) == null ? new TruncationPlan(log, offset) : null;
     }
 
@@ -90,6 +92,7 @@ final class Truncation {
     }
 
     private void dropAfter(long offset) {
+        log.resumePoints().revokeAbove(offset);
         while (segments.active().baseOffset > offset) {
             segments.active().retire(bench, files);
             segments.removeLast();
@@ -107,6 +110,7 @@ final class Truncation {
     ///
     /// @return files to be deleted later
     List<Path> fully(long offset, long nowMs) {
+        log.resumePoints().revokeAbove(0);
         // A crash in between must leave the first segments: a follower fetches a missing end, but no missing start.
         for (int i = segments.count() - 1; i >= 0; i--) segments.get(i).retire(bench, files);
         segments.removeFirst(segments.count());

@@ -47,10 +47,22 @@ final class TxnIndex {
     TxnIndex(Workbench bench, Handle handle, boolean exists) {
         this.handle = handle;
         this.exists = exists;
-        long bytes = exists ? bench.reading(handle).size() : 0;
-        while (!isCorrupt && (long) stored * ENTRY_BYTES < bytes) {
+        if (exists) load(bench, Math.ceilDiv(bench.reading(handle).size(), ENTRY_BYTES));
+    }
+
+    /// The index as it would be if its file ended after `count` entries.
+    TxnIndex firstEntries(Workbench bench, int count) {
+        var first = new TxnIndex(bench, handle, false);
+        first.exists = exists;
+        first.load(bench, count);
+        return first;
+    }
+
+    private void load(Workbench bench, long count) {
+        while (!isCorrupt && stored < count) {
+            int wanted = (int) Math.min(PAGE_ENTRIES, count - stored);
             List<AbortedTransaction> page = new ArrayList<>();
-            isCorrupt = !decode(read(bench, stored, PAGE_ENTRIES), page) || page.isEmpty();
+            isCorrupt = !decode(read(bench, stored, wanted), page) || page.isEmpty();
             page.forEach(this::count);
         }
     }
@@ -98,6 +110,10 @@ final class TxnIndex {
     /// Whether the file was found to differ from what was written.
     boolean isCorrupt() {
         return isCorrupt;
+    }
+
+    int storedCount() {
+        return stored;
     }
 
     boolean isEmpty() {

@@ -108,6 +108,43 @@ final class LogCrashTest {
     }
 
     @Test
+    void movingTheResumePoint() {
+        CrashPoints points = CrashPoints.on(disk);
+        Log log = Written.create(disk, TINY.withSegmentBytes(700));
+        List<String> all = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            append(log, Written.transactional(5, 0, i, "t" + i));
+            all.add("t" + i);
+            Written.moveResumePoint(log);
+            flush(points, log, all);
+            log.appendAsLeader(Written.marker(i == 1, 5, 0), 0, Origin.COORDINATOR, NOW);
+            write(log, all, 1);
+        }
+        write(log, all, 2);
+
+        visit(points, List.of(all));
+    }
+
+    @Test
+    void truncatingBelowTheResumePointAndWritingOn() {
+        Log log = Written.create(disk, TINY.withSegmentBytes(1000));
+        List<String> before = new ArrayList<>();
+        write(log, before, 6);
+        Written.moveResumePoint(log);
+        CrashPoints points = CrashPoints.on(disk);
+        points.promise(new Promise(List.copyOf(before.subList(0, 3)), 0, 3));
+
+        log.truncateTo(3, NOW);
+        List<String> after = new ArrayList<>(before.subList(0, 3));
+        writeAs(log, after, 4, 1);
+        flush(points, log, after);
+        Written.moveResumePoint(log);
+        writeAs(log, after, 1, 1);
+
+        visit(points, List.of(before, after));
+    }
+
+    @Test
     void abortingTransactions() {
         CrashPoints points = CrashPoints.on(disk);
         Log log = Written.create(disk, TINY);

@@ -106,6 +106,31 @@ final class OpeningTableTest {
                 opens("01234?6789ab", 0);
             };
 
+            case OTHER_RESUME_POINT -> () -> {
+                crashedWithResumePoint();
+                opens(ALL, 0);
+            };
+            case RESUME_POINT_MALFORMED -> () -> {
+                crashedWithResumePoint();
+                write(ResumePoint.FILE, text("garbage"));
+                opens(ALL, 9);
+            };
+            case RESUME_POINT_OVERTAKEN -> () -> {
+                crashedWithResumePoint();
+                delete(9, ".log");
+                opens("012345678", 6);
+            };
+            case RESUME_POINT_AFTER_LOSS -> () -> {
+                crashedWithResumePoint();
+                shorten(6, 2);
+                opens("01234567", 5);
+            };
+            case RESUME_POINT_OF_OTHER_BYTES -> () -> {
+                crashedWithResumePoint();
+                corrupt(11);
+                opens("0123456789a", 9);
+            };
+
             case TRANSACTION_INDEX_BAD -> () -> {
                 write(name(3, ".txnindex"), text("garbage"));
                 opens(ALL, 0);
@@ -361,6 +386,14 @@ final class OpeningTableTest {
     private void topicId(OnTopicId expected, Finding... found) {
         rows.add(OpeningTable.row(OnTopicId.class, FindingSet.of(found)));
         assertEquals(expected, OpeningTable.decide(OnTopicId.class, FindingSet.of(found)));
+    }
+
+    /// The resume point is at the end of the log, and the checkpoint is two segments behind.
+    private void crashedWithResumePoint() {
+        open();
+        Written.moveResumePoint(log);
+        rows.clear();
+        crashedAt(4);
     }
 
     private void crashedAt(long recoveryPoint) {

@@ -127,6 +127,14 @@ final class Written {
         log.flushed(flush, NOW);
     }
 
+    static void moveResumePoint(Log log) {
+        ResumePointWrite write = log.resumePoints().begin();
+        if (write == null) return;
+        flush(log);
+        write.run();
+        log.resumePoints().ended(write);
+    }
+
     /// Plans a compaction as a broker does, which first gives the log the snapshot of producers that it waits for.
     static Cleaning cleaning(Log log, Cleaning.Limits limits, long nowMs) {
         for (int i = 0; i < 2; i++) {

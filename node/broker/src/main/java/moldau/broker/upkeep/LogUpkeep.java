@@ -22,13 +22,14 @@ import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterDelta;
 
 /// What one shard does on the side, by the clock: retention, compaction, checkpoints, forgetting idle
-/// producers, flushing what `flush.ms` asks for. A bounded amount per turn.
+/// producers, flushing what `flush.ms` and [SteadyFlushes] ask for. A bounded amount per turn.
 public final class LogUpkeep implements Component {
     private static final int PARTITIONS_PER_TURN = 200;
 
     private final Shard shard;
     private final AssignedPartitions assigned;
     private final CheckpointWriter checkpoints;
+    private final SteadyFlushes flushes;
     private final Supplier<Pace> paces;
     private final Compactors compacting;
     private final StartCheckpoints starts;
@@ -65,12 +66,13 @@ public final class LogUpkeep implements Component {
 
     /// @param paces gives the pace as the dynamic settings have it now
     /// @param compacting null where `log.cleaner.enable` is false
-    public LogUpkeep(Shard shard, AssignedPartitions assigned, CheckpointWriter checkpoints, Supplier<Pace> paces,
-            Compactors compacting) {
+    public LogUpkeep(Shard shard, AssignedPartitions assigned, CheckpointWriter checkpoints, SteadyFlushes flushes,
+            Supplier<Pace> paces, Compactors compacting) {
         this.compacting = compacting;
         this.shard = shard;
         this.assigned = assigned;
         this.checkpoints = checkpoints;
+        this.flushes = flushes;
         this.paces = paces;
         this.compactionJob = new GuardedJob(shard, "choice of a log to compact");
         this.starts = new StartCheckpoints(shard, checkpoints);
@@ -123,6 +125,7 @@ public final class LogUpkeep implements Component {
     public void stop() {
         stopped = true;
         starts.stop();
+        flushes.stop(shard);
     }
 
     private void every(String name, long firstMs, long ms, Task what) {
@@ -183,8 +186,11 @@ public final class LogUpkeep implements Component {
 
     private void flushDue() {
         walk(partition -> {
+            partition.log().resumePoints().revokeIfCorrupt();
             if (partition.log().wantsFlush(shard.wallMs())) partition.syncing().now();
         });
+        // By default this is the age at which Linux writes dirty pages back, so no byte reaches the disk much earlier.
+        if (pace.recoveryPoints() > 0) flushes.look(shard, pace.recoveryPoints() / 2);
     }
 
     /// Replicas lie elsewhere now.

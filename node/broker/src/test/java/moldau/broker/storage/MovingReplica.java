@@ -26,6 +26,7 @@ import moldau.broker.partition.Throttles;
 import moldau.broker.partition.Waiter;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.LogUpkeep;
+import moldau.broker.upkeep.SteadyFlushes;
 import moldau.log.LogName;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
@@ -114,7 +115,7 @@ abstract class MovingReplica {
                     (_, _) -> tuning(), new Components());
             var checkpoints = new CheckpointWriter(dirs, world.work(), 1, shard.loop(),
                     (directory, why) -> failed(directory.disk().dir(), why));
-            upkeep = new LogUpkeep(shard, assigned, checkpoints, () -> RARELY, null);
+            upkeep = new LogUpkeep(shard, assigned, checkpoints, new SteadyFlushes(), () -> RARELY, null);
             moves.removals(assigned::later);
             moves.listener(new LogMoves.Listener() {
                 @Override

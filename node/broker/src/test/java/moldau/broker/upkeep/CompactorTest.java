@@ -114,7 +114,7 @@ class CompactorTest {
             var checkpoints = new CheckpointWriter(dirs, world.work(), 1, shard.loop(), failures);
             compacting = new Compactors(shard, List.of(DIR), assigned, checkpoints, new CleanerSlots(),
                     () -> new CleanerSlots.Rules(threads, bytesPerSecond, new Cleaning.Limits(keysMax, 1 << 20)));
-            upkeep = new LogUpkeep(shard, assigned, checkpoints,
+            upkeep = new LogUpkeep(shard, assigned, checkpoints, new SteadyFlushes(),
                     () -> new LogUpkeep.Pace(NEVER, NEVER, NEVER, 1_000, 1_000, 1_000, expirationMs, backoffMs),
                     compacting);
             on(upkeep::start);

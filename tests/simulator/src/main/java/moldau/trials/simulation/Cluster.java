@@ -125,6 +125,10 @@ final class Cluster {
             settings.put("moldau.scrub.interval.ms", SCRUB_MS);
             settings.put("moldau.scrub.bytes.per.second", SCRUB_BYTES_PER_SECOND);
         }
+        var flushes = new Chance(seed, "steady flushes", 0);
+        if (plan.isThorough() && flushes.below(3) > 0) {
+            settings.put("log.flush.offset.checkpoint.interval.ms", "" + (1000 << flushes.below(4)));
+        }
         boolean hasUpkeep = shape.hasFocus() && !shape.focus().hasDefaultTimeouts() && !shape.focus().isLean();
         if (shape.isTended() || shape.isTransacting() || hasUpkeep) settings.putAll(UPKEEP);
         if (shape.isTransacting()) {
