@@ -25,6 +25,7 @@ import moldau.status.MirrorStatus;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -36,7 +37,7 @@ import moldau.wire.mirror.TopicMirror;
 /// While a topic is filled, it has the setting [#MARK]. Producers are refused then, and the same restore can take the
 /// topic up again after an interruption.
 public final class Restore {
-    static final String MARK = "moldau.restore.from";
+    static final String MARK = TopicState.RESTORE_FROM;
     /// Only brokers that can restore know this setting.
     private static final String BACKUP_TO = "moldau.backup.to";
     /// The prefix of an existing topic's [#MARK] value until its leaders have confirmed that it is empty. Nothing has
@@ -216,7 +217,8 @@ public final class Restore {
     private Found find(Admin.NewTopic wanted) {
         MetadataResponse.Topic existing = admin.topic(wanted.name());
         if (existing == null) return Found.NOTHING;
-        String mark = Inventory.own(admin.configs(Admin.TOPIC, wanted.name(), null), Inventory.OF_TOPIC).get(MARK);
+        String mark = Inventory.own(admin.configs(Admin.TOPIC, wanted.name(), List.of(MARK)), Inventory.OF_TOPIC)
+                .get(MARK);
         boolean isUnchecked = uncheckedMark(wanted).equals(mark);
         if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
             // Even --skip-existing must not skip a partly restored topic, because it is incomplete and refuses

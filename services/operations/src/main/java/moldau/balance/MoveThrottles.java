@@ -21,6 +21,7 @@ import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.PlannedMove;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.wire.inventory.ThrottleList;
 import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 
 /// Sets and removes Kafka's replication throttles (KIP-73) for moves, and never touches an operator's own throttles.
@@ -29,7 +30,7 @@ import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 ///
 /// - A topic's list of throttled replicas gets a *mark* for each moving partition. The mark is an entry with a broker
 ///   id above two billion, which encodes the reason. It is written in the same record as the throttle, and Apache Kafka
-///   accepts it.
+///   accepts it. Brokers keep such entries from other tools: see [ThrottleList].
 /// - The rates are set for all brokers, together with [#OWN_RATE]. A rate that an operator has set for one broker
 ///   takes precedence.
 public final class MoveThrottles {
@@ -66,8 +67,8 @@ public final class MoveThrottles {
     public static Map<TopicPartition, Mark> marks(String topic, List<String> entries) {
         var marks = new TreeMap<TopicPartition, Mark>();
         for (String each : entries) {
+            if (!ThrottleList.isMark(each)) continue;
             int colon = each.indexOf(':');
-            if (each.length() - colon != 11 || !each.matches("\\d{1,9}:2000000[01]\\d\\d")) continue;
             int id = Integer.parseInt(each.substring(colon + 1));
             MoveReason reason = MoveReason.of(id % CODES);
             marks.put(new TopicPartition(topic, Integer.parseInt(each.substring(0, colon))),

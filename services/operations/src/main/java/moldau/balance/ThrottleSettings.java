@@ -1,13 +1,13 @@
 package moldau.balance;
 
-import java.util.Arrays;
 import java.util.List;
+import moldau.wire.inventory.ThrottleList;
 
 /// The names and the list format of Kafka's replication throttles (KIP-73). A topic lists its throttled replicas as
 /// `partition:broker,...` or `*`, and a broker has the rates in bytes per second.
 public final class ThrottleSettings {
-    public static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    public static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
+    public static final String LEADER_REPLICAS = ThrottleList.OF_LEADERS;
+    public static final String FOLLOWER_REPLICAS = ThrottleList.OF_FOLLOWERS;
     public static final String LEADER_RATE = "leader.replication.throttled.rate";
     public static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
     public static final String DIRECTORIES_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
@@ -22,7 +22,7 @@ public final class ThrottleSettings {
 
     /// @param list the value of a list of throttled replicas, or null
     public static List<String> entries(String list) {
-        return list == null || list.isBlank() ? List.of() : Arrays.stream(list.split(",")).map(String::strip).toList();
+        return ThrottleList.entries(list);
     }
 
     public static String list(Iterable<String> entries) {

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.AlterConfigsResponse;
 import moldau.wire.message.DescribeConfigsRequest;
@@ -31,9 +32,11 @@ final class ConfigScreens {
     }
 
     /// Changing a topic's mirror settings needs `AlterConfigs` on the cluster. Otherwise a topic's owner could hold up
-    /// a failover, accept a loss, make the topic writable too early, or have a failback join unrelated logs.
+    /// a failover, accept a loss, make the topic writable too early, or have a failback join unrelated logs. Those
+    /// that a tool has only copied need no permission, because the controller ignores them.
     static boolean mayName(Access access, Stream<String> topicSettings) {
-        return topicSettings.noneMatch(TopicMirror::isMirrorSetting) || access.may(AclOperation.ALTER_CONFIGS);
+        List<String> meant = TopicState.withoutCopied(topicSettings.toList(), key -> key, _ -> null);
+        return meant.stream().noneMatch(TopicMirror::isMirrorSetting) || access.may(AclOperation.ALTER_CONFIGS);
     }
 
     private static boolean mayAlter(Access access, byte type, String name, Stream<String> settings) {

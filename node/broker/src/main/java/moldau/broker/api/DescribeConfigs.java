@@ -20,6 +20,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicNames;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.mirror.MirrorReport;
@@ -51,7 +52,10 @@ public final class DescribeConfigs implements Handler {
         ConfigLayers layers = configs.apply(request.loop()).layers(image);
         var results = new ArrayList<DescribeConfigsResponse.Resource>(body.resources().size());
         for (DescribeConfigsRequest.Resource asked : body.resources()) {
-            results.add(describe(asked, body, image, layers));
+            DescribeConfigsResponse.Resource result = describe(asked, body, image, layers);
+            boolean hidesState = asked.resourceType() == ConfigResource.TOPIC && wanted(asked).isEmpty()
+                    && !TopicState.isReadBy(request.clientId());
+            results.add(hidesState ? result.withConfigs(TopicState.setApart(result.configs())) : result);
         }
         responder.send(new DescribeConfigsResponse(0, results)::write);
     }
@@ -59,7 +63,7 @@ public final class DescribeConfigs implements Handler {
     private DescribeConfigsResponse.Resource describe(
             DescribeConfigsRequest.Resource asked, DescribeConfigsRequest body, ClusterImage image,
             ConfigLayers layers) {
-        Collection<String> wanted = asked.configurationKeys() == null ? List.of() : asked.configurationKeys();
+        Collection<String> wanted = wanted(asked);
         String name = asked.resourceName();
         return switch (asked.resourceType()) {
             case ConfigResource.TOPIC -> {
@@ -103,6 +107,11 @@ public final class DescribeConfigs implements Handler {
             default -> wrong(asked, Errors.INVALID_REQUEST,
                     "Resources of type " + asked.resourceType() + " have no settings.");
         };
+    }
+
+    /// @return no key if all are wanted
+    private static List<String> wanted(DescribeConfigsRequest.Resource asked) {
+        return asked.configurationKeys() == null ? List.of() : asked.configurationKeys();
     }
 
     private String notUs(String name) {

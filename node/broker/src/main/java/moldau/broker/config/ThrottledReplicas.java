@@ -3,11 +3,12 @@ package moldau.broker.config;
 import java.util.List;
 import java.util.regex.Pattern;
 import moldau.base.settings.Limit;
+import moldau.wire.inventory.ThrottleList;
 
 /// Lists of replicas to throttle: `*`, or `partition:broker` pairs.
 enum ThrottledReplicas implements Limit {
-    LEADER("leader.replication.throttled.replicas"),
-    FOLLOWER("follower.replication.throttled.replicas");
+    LEADER(ThrottleList.OF_LEADERS),
+    FOLLOWER(ThrottleList.OF_FOLLOWERS);
 
     private static final Pattern PAIR = Pattern.compile("\\d+:\\d+");
 

@@ -11,7 +11,7 @@ import java.util.List;
 import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
-import moldau.state.cluster.MirrorRules;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.mirror.TopicMirror;
 
 /// Settings of one topic, in the order in which their mistakes are looked for.
@@ -196,7 +196,7 @@ public final class TopicSettings {
                     .note("Whether balancing leaves the topic's replicas and leaders where they are. Lost replicas "
                             + "are still replaced."));
     public static final Setting<String> MOLDAU_RESTORE_FROM =
-            TABLE.add(ofString(MirrorRules.RESTORE_FROM, "").internal()
+            TABLE.add(ofString(TopicState.RESTORE_FROM, "").internal()
                     .note("Set by `moldau restore` while it fills the topic, which takes no other records meanwhile."));
 
     private TopicSettings() {}

@@ -11,8 +11,8 @@ import moldau.base.Printable;
 import moldau.broker.config.TopicSettings;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.mirror.TopicMirror;
 
 /// The settings of one topic at the source, and which of them its copy gets.
 public final class SourceSettings {
@@ -35,7 +35,6 @@ public final class SourceSettings {
     /// A registry that forgets an id gives it out again, so `_schemas` is as durable as if the registry had created it.
     private static final Map<String, String> OF_SCHEMAS = Map.of(
             "moldau.durability", "fsync", "unclean.leader.election.enable", "false");
-    private static final byte SET_ON_TOPIC = 1;
 
     private final String topic;
     private final SortedMap<String, String> theirs = new TreeMap<>();
@@ -43,7 +42,7 @@ public final class SourceSettings {
     public SourceSettings(String topic, List<DescribeConfigsResponse.Config> described) {
         this.topic = topic;
         for (DescribeConfigsResponse.Config each : described) {
-            boolean counts = ALWAYS.contains(each.name()) || each.configSource() == SET_ON_TOPIC;
+            boolean counts = ALWAYS.contains(each.name()) || TopicState.isStored(each);
             if (counts && each.value() != null) theirs.put(each.name(), each.value());
         }
         Map<String, String> inEffect = CarriedSettings.values(described);
@@ -100,8 +99,7 @@ public final class SourceSettings {
 
     /// Returns the settings, each as `key=value`, that the copy still lacks after `changes`.
     public List<String> uncopied(LocalTopics local, Map<String, String> changes) {
-        return theirs.keySet().stream().filter(key -> !TopicMirror.isMirrorSetting(key))
-                .filter(key -> !key.equals(TopicMirror.MOVED_TO))
+        return theirs.keySet().stream().filter(key -> !TopicState.has(key))
                 .filter(key -> !theirs.get(key).equals(changes.getOrDefault(key, local.setting(topic, key))))
                 .map(key -> key + '=' + theirs.get(key)).toList();
     }

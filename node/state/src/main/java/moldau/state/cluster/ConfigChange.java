@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import moldau.state.Decision;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.AlterConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
@@ -49,7 +50,7 @@ final class ConfigChange {
         var results = new ArrayList<IncrementalAlterConfigsResponse.Resource>();
         for (var each : request.resources()) {
             Problem problem = counts.get(resource(each)) > 1
-                    ? duplicate() : alter(resource(each), each.configs());
+                    ? duplicate() : alter(resource(each), meant(each));
             results.add(IncrementalAlterConfigsResponse.Resource.DEFAULT
                     .withErrorCode(problem.code())
                     .withErrorMessage(problem.message())
@@ -66,7 +67,7 @@ final class ConfigChange {
         var results = new ArrayList<AlterConfigsResponse.Resource>();
         for (var each : request.resources()) {
             Problem problem = counts.get(resource(each)) > 1
-                    ? duplicate() : replace(resource(each), each.configs());
+                    ? duplicate() : replace(resource(each), meant(each));
             results.add(AlterConfigsResponse.Resource.DEFAULT
                     .withErrorCode(problem.code())
                     .withErrorMessage(problem.message())
@@ -75,6 +76,16 @@ final class ConfigChange {
         }
         return decision(request.validateOnly(),
                 AlterConfigsResponse.DEFAULT.withResponses(results));
+    }
+
+    private static List<IncrementalAlterConfigsRequest.Config> meant(IncrementalAlterConfigsRequest.Resource asked) {
+        return asked.resourceType() != ConfigResource.TOPIC ? asked.configs()
+                : TopicState.withoutCopied(asked.configs(), it -> it.name(), it -> it.value());
+    }
+
+    private static List<AlterConfigsRequest.Config> meant(AlterConfigsRequest.Resource asked) {
+        return asked.resourceType() != ConfigResource.TOPIC ? asked.configs()
+                : TopicState.withoutCopied(asked.configs(), it -> it.name(), it -> it.value());
     }
 
     private <A> Decision<MetadataRecord, A> decision(boolean validateOnly, A answer) {
@@ -108,8 +119,11 @@ final class ConfigChange {
             Map<String, String> configs) {
         String name = change.name();
         switch (change.configOperation()) {
-            case SET -> configs.put(name, change.value());
-            case DELETE -> configs.remove(name);
+            case SET, DELETE -> {
+                String wanted = change.configOperation() == SET ? change.value() : null;
+                boolean isTopic = resource.type() == ConfigResource.TOPIC;
+                configs.compute(name, (_, stored) -> isTopic ? TopicStateRules.changed(name, stored, wanted) : wanted);
+            }
             case APPEND, SUBTRACT -> {
                 boolean append = change.configOperation() == APPEND;
                 if (!scene.rules().isList(resource.type(), name)) {
@@ -155,7 +169,8 @@ final class ConfigChange {
             after.putIfAbsent(Scene.MIN_ISR, minIsr);
         }
         List<String> named = List.copyOf(after.keySet());
-        MirrorRules.carryOver(resource, before, after);
+        if (resource.type() == ConfigResource.TOPIC) TopicStateRules.replaced(before, after);
+        if (resource.equals(ConfigResource.ALL_BROKERS)) MirrorRules.carryOver(before, after);
         return settle(resource, before, after, named);
     }
 
@@ -181,7 +196,7 @@ final class ConfigChange {
             }
         }
         for (String name : before.keySet()) {
-            if (!after.containsKey(name)) changed.put(name, null);
+            if (!before.get(name).equals(after.get(name))) changed.put(name, after.get(name));
         }
         changed.forEach((name, value) -> records.add(ConfigRecord.DEFAULT
                 .withResourceType(resource.type())

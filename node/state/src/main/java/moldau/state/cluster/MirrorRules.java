@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.TopicMirror;
@@ -18,9 +19,6 @@ import moldau.wire.record.MetadataRecord;
 /// The broker that manages a mirror may have been replaced without knowing it, and its requests may arrive late. These
 /// rules make such a request harmless: a mirror and its topics move only forward, one step at a time.
 public final class MirrorRules {
-    /// The setting that a topic has while `moldau restore` fills it.
-    public static final String RESTORE_FROM = "moldau.restore.from";
-
     private static final int MIRRORS_MAX = 32;
     private static final String NOT_BOTH = "A topic cannot be mirrored and restored from a backup at the same time.";
 
@@ -54,17 +52,11 @@ public final class MirrorRules {
         return topic == null ? "" : "topic " + topic + " is mirrored";
     }
 
-    /// Adds what a request that replaces all settings of a resource has left out, but must not remove: its sender
-    /// cannot read a mirror's credentials, and may know nothing of mirrors and restores.
-    static void carryOver(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
-        boolean isTopic = resource.type() == ConfigResource.TOPIC;
-        boolean isMirrored = isTopic && TopicMirror.of(before::get) != null;
+    /// Adds the mirrors that a request which replaces all cluster-wide settings has left out. Its sender cannot read a
+    /// mirror's credentials, and may know nothing of mirrors.
+    static void carryOver(Map<String, String> before, Map<String, String> after) {
         before.forEach((key, value) -> {
-            boolean stays = isTopic
-                    ? TopicMirror.LASTING.contains(key) || key.equals(RESTORE_FROM) || key.equals(TopicMirror.MOVED_TO)
-                            || isMirrored && TopicMirror.MANAGED.contains(key)
-                    : resource.equals(ConfigResource.ALL_BROKERS) && key.startsWith(MirrorDefinition.PREFIX);
-            if (stays) after.putIfAbsent(key, value);
+            if (key.startsWith(MirrorDefinition.PREFIX)) after.putIfAbsent(key, value);
         });
     }
 
@@ -158,7 +150,7 @@ public final class MirrorRules {
     }
 
     private static boolean isMirroredAndRestored(Map<String, String> settings) {
-        return TopicMirror.of(settings::get) != null && settings.containsKey(RESTORE_FROM);
+        return TopicMirror.of(settings::get) != null && settings.containsKey(TopicState.RESTORE_FROM);
     }
 
     private static String ofJoining(ClusterImage image, String topic, TopicMirror wanted) {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.record.ConfigRecord;
@@ -152,7 +153,7 @@ final class TopicCreation {
 
     private Problem checkConfigs(CreateTopicsRequest.Topic topic, Map<String, String> into) {
         var nulls = new ArrayList<String>();
-        for (var config : topic.configs()) {
+        for (var config : TopicState.withoutCopied(topic.configs(), it -> it.name(), it -> it.value())) {
             if (config.value() == null) nulls.add(config.name());
             into.put(config.name(), config.value());
         }
@@ -162,6 +163,7 @@ final class TopicCreation {
             return new Problem(Errors.INVALID_CONFIG, "Null value not supported for topic configs: "
                     + String.join(",", nulls));
         }
+        TopicStateRules.created(into);
         return scene.rules().check(scene.image(), ConfigResource.topic(topic.name()), Map.of(), into);
     }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.AlterConfigsRequest;
 import moldau.wire.message.BrokerRegistrationRequest;
 import moldau.wire.message.CreateTopicsRequest;
@@ -143,12 +144,12 @@ final class MirroredTopicsTest {
     void replacingAllSettingsDoesNotEndARestore() {
         ConfigResource restored = ConfigResource.topic("restored");
         stage.create(Stage.topic(restored.name(), new int[] {1}));
-        assertTrue(alters(restored, MirrorRules.RESTORE_FROM, "a backup"));
+        assertTrue(alters(restored, TopicState.RESTORE_FROM, "a backup"));
 
         stage.ask(it -> it.alterConfigs(AlterConfigsRequest.DEFAULT.withResources(
                 List.of(new AlterConfigsRequest.Resource(restored.type(), restored.name(), List.of())))));
 
-        assertEquals("a backup", stage.image().config(restored).get(MirrorRules.RESTORE_FROM));
+        assertEquals("a backup", stage.image().config(restored).get(TopicState.RESTORE_FROM));
     }
 
     @Test
@@ -160,7 +161,7 @@ final class MirroredTopicsTest {
 
     @Test
     void aMirroredTopicCannotBeRestoredInto() {
-        assertFalse(alters(ORDERS, MirrorRules.RESTORE_FROM, "a backup"));
+        assertFalse(alters(ORDERS, TopicState.RESTORE_FROM, "a backup"));
     }
 
     @Test

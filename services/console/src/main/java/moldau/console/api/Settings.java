@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.client.Admin;
 import moldau.http.JsonBody;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 import tools.jackson.core.JsonGenerator;
 
@@ -22,12 +23,15 @@ final class Settings {
         json.writeArrayPropertyStart(name);
         var byName = Comparator.comparing(DescribeConfigsResponse.Config::name);
         for (DescribeConfigsResponse.Config each : configs.stream().sorted(byName).toList()) {
+            if (each.name().equals(TopicState.LISTED)) continue;
+            // A person may delete a topic's state, for example to lift a fence.
+            boolean isState = TopicState.isApart(each);
             json.writeStartObject();
             json.writeStringProperty("name", each.name());
             // A secret has no value here: it never leaves the broker.
             json.writeStringProperty("value", each.isSensitive() ? null : each.value());
-            json.writeStringProperty("from", source(each.configSource()));
-            json.writeBooleanProperty("fixed", each.readOnly());
+            json.writeStringProperty("from", source(isState ? TOPIC : each.configSource()));
+            json.writeBooleanProperty("fixed", each.readOnly() && !isState);
             json.writeStringProperty("what", each.documentation());
             json.writeStringProperty("kind", each.isSensitive() ? "secret" : kind(each.configType()));
             json.writeArrayPropertyStart("layers");

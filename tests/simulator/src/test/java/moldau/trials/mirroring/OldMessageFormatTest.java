@@ -11,10 +11,10 @@ import moldau.base.sim.SimHost;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
-import moldau.state.cluster.MirrorRules;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.ElectLeadersResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
@@ -73,7 +73,7 @@ class OldMessageFormatTest {
         for (Site site : List.of(west.site, east.site)) {
             IntStream.rangeClosed(1, site.brokers).forEach(id -> universe.after(id, () -> site.start(id)));
         }
-        west.create(TOPIC, BROKERS, Map.of(MirrorRules.RESTORE_FROM, "backup"));
+        west.create(TOPIC, BROKERS, Map.of(TopicState.RESTORE_FROM, "backup"));
         east.until("all brokers run", () -> IntStream.rangeClosed(1, BROKERS).mapToObj(east.site.image()::broker)
                 .allMatch(each -> each != null && each.isActive()));
         east.createMirror(west.site, Map.of());

@@ -10,6 +10,7 @@ import moldau.base.settings.SettingTable;
 import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.client.Admin;
+import moldau.wire.inventory.TopicState;
 
 /// The kinds of resources whose settings a file can declare.
 enum SettingsOwner {
@@ -26,7 +27,7 @@ enum SettingsOwner {
 
     /// Mirrors, restores and reassignments keep their progress in these settings, so files leave them alone.
     static boolean isAutomatic(String key) {
-        return Inventory.isOfThisCluster(key) || key.equals("moldau.restore.from");
+        return Inventory.isOfThisCluster(key) || TopicState.has(key);
     }
 
     /// Gives each value one spelling, so that `0.50` equals `0.5`, and `compact, delete` equals `compact,delete`.

@@ -13,6 +13,7 @@ import moldau.client.Refused;
 import moldau.state.cluster.Acl;
 import moldau.wire.Errors;
 import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsRequest;
@@ -108,7 +109,8 @@ final class ExtensionSurvey {
 
     private void settings(String type, String name, List<DescribeConfigsResponse.Config> all) {
         for (DescribeConfigsResponse.Config each : all) {
-            if (!each.name().startsWith(OWN) || each.configSource() == DEFAULT_SOURCE) continue;
+            boolean isSet = each.configSource() != DEFAULT_SOURCE || TopicState.isApart(each);
+            if (!each.name().startsWith(OWN) || !isSet) continue;
             Extension extension = Extension.ofSetting(each.name(), each.value());
             String setting = each.value() == null ? each.name() : each.name() + "=" + each.value();
             if (extension != null) uses.add(new Use(extension, type, name, setting));

@@ -20,6 +20,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.status.DeadLetterSetup;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -262,7 +263,7 @@ final class KafkaConfigs {
         boolean all = given.has("--all");
         out.println(entity.name().isEmpty() ? "Default configs for " + entity.kind() + "s in the cluster are:"
                 : (all ? "All" : "Dynamic") + " configs for " + entity.text() + " are:");
-        var byName = new ArrayList<>(found);
+        var byName = new ArrayList<>(TopicState.setApart(found));
         byName.sort((a, b) -> a.name().compareTo(b.name()));
         for (DescribeConfigsResponse.Config each : byName) {
             if (!all && !isOwn(entity, SOURCES.get(each.configSource()))) continue;

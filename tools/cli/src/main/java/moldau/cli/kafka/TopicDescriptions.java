@@ -13,6 +13,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.DescribeTopicPartitionsResponse.Partition;
 import moldau.wire.message.DescribeTopicPartitionsResponse.Topic;
@@ -81,7 +82,7 @@ final class TopicDescriptions {
     private void print(Topic topic, List<Config> configs) {
         // Kafka's tool prints them in the order of a hash map, and whoever compares lines gets the same.
         var byName = new HashMap<String, Config>();
-        for (Config each : configs) byName.put(each.name(), each);
+        for (Config each : TopicState.setApart(configs)) byName.put(each.name(), each);
         String own = byName.values().stream().filter(each -> each.configSource() != DEFAULT_CONFIG)
                 .map(each -> each.name() + "=" + each.value()).collect(Collectors.joining(","));
         List<Partition> sorted =

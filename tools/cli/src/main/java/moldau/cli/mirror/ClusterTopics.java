@@ -8,13 +8,13 @@ import java.util.TreeMap;
 import moldau.broker.mirror.LocalTopics;
 import moldau.client.Admin;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.TopicMirror;
 
 /// A snapshot of the target cluster's topics and their configs.
 final class ClusterTopics implements LocalTopics {
-    private static final byte SET_ON_TOPIC = 1;
     private static final int AT_ONCE = 500;
 
     private final Map<String, Outline> outlines = new TreeMap<>();
@@ -30,7 +30,7 @@ final class ClusterTopics implements LocalTopics {
         }
         describe(admin, List.copyOf(outlines.keySet())).forEach((topic, described) -> {
             for (DescribeConfigsResponse.Config each : described) {
-                if (each.configSource() == SET_ON_TOPIC) settings.get(topic).put(each.name(), each.value());
+                if (TopicState.isStored(each)) settings.get(topic).put(each.name(), each.value());
             }
             inEffect.put(topic, CarriedSettings.values(described));
         });

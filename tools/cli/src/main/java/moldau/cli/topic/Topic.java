@@ -21,6 +21,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
+import moldau.wire.inventory.TopicState;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -136,17 +137,25 @@ public final class Topic {
         SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
         SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         Map<String, String> configs = new TreeMap<>();
+        Map<String, String> managed = new TreeMap<>();
         // Our own settings are told to those who ask for them by name.
         List<DescribeConfigsResponse.Config> durability =
                 admin.configs(Admin.TOPIC, name, List.of("moldau.durability"));
-        for (DescribeConfigsResponse.Config each : admin.configs(Admin.TOPIC, name, null)) {
+        for (DescribeConfigsResponse.Config each : TopicState.setApart(admin.configs(Admin.TOPIC, name, null))) {
+            if (TopicState.isApart(each)) managed.put(each.name(), each.value());
             if (each.configSource() == OWN_CONFIG) configs.put(each.name(), each.value());
         }
         TierBounds tier = TierBounds.of(admin, partitions, configs);
         var sorted = new ArrayList<>(topic.partitions());
         sorted.sort((a, b) -> Integer.compare(a.partitionIndex(), b.partitionIndex()));
         if (isJson) {
-            out.println(json(topic, sorted, configs, starts, ends, tier));
+            Json json = beginJson(topic, sorted, configs, starts, ends, tier);
+            if (!managed.isEmpty()) {
+                json.name("managed").begin();
+                managed.forEach(json::put);
+                json.end();
+            }
+            out.println(json.end());
             return;
         }
         out.println(name + ": " + count(sorted.size(), "partition") + ", "
@@ -154,6 +163,7 @@ public final class Topic {
                 + (topic.topicId().isZero() ? "" : ", id " + topic.topicId()));
         if (!durability.isEmpty()) out.println("durability: " + durability.getFirst().value());
         configs.forEach((key, value) -> out.println("  " + key + "=" + value));
+        managed.forEach((key, value) -> out.println("managed by Moldau: " + key + "=" + value));
         out.println();
         var table = new Table("PARTITION", "LEADER", "REPLICAS", "IN SYNC", "START", "END");
         for (MetadataResponse.Partition each : sorted) {
@@ -172,7 +182,7 @@ public final class Topic {
         return text.toString();
     }
 
-    private static Json json(MetadataResponse.Topic topic, List<MetadataResponse.Partition> sorted,
+    private static Json beginJson(MetadataResponse.Topic topic, List<MetadataResponse.Partition> sorted,
             Map<String, String> configs, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
             TierBounds tier) {
         Json json = new Json().begin().put("name", topic.name()).put("id", topic.topicId().toString());
@@ -190,7 +200,7 @@ public final class Topic {
             if (tier != null) tier.put(json, at);
             json.end();
         }
-        return json.endList().end();
+        return json.endList();
     }
 
     private static int alter(Terminal terminal, List<String> words) {
