@@ -39,7 +39,6 @@ final class DeclarativeTool {
     private final OperatedSite site;
     private final Chance chance;
     private final Links links;
-    private boolean mayReplace;
     /// Counts the starts and stops, so that a round that was planned before one of them is dropped.
     private int shift;
     private int unanswered;
@@ -87,32 +86,43 @@ final class DeclarativeTool {
     /// @param changesSettings whether the operator is about to change declared settings. A replacement that crosses
     ///     such a change would undo it, as on any Kafka cluster.
     void start(boolean changesSettings) {
-        mayReplace = !changesSettings;
-        plan(++shift, Workplace.MILLI);
+        plan(++shift, !changesSettings, Workplace.MILLI);
     }
 
     void stop() {
         shift++;
+        awaitAnswers();
+    }
+
+    /// Runs one whole round, in either way, while the operator does nothing.
+    void enforceNow() {
+        awaitAnswers();
+        round(true);
+        awaitAnswers();
+    }
+
+    private void awaitAnswers() {
         assertTrue(at.universe.runUntil(() -> unanswered == 0, 60_000 * Workplace.MILLI), "the tool gets no answer");
     }
 
-    private void plan(int ofShift, long pauseNanos) {
+    private void plan(int ofShift, boolean mayReplace, long pauseNanos) {
         at.universe.after(chance.below(2 * pauseNanos), () -> {
             if (ofShift != shift) return;
-            if (unanswered == 0) round();
-            plan(ofShift, Math.min(PAUSE_NANOS_MAX, pauseNanos * 3 / 2));
+            if (unanswered == 0) round(mayReplace);
+            plan(ofShift, mayReplace, Math.min(PAUSE_NANOS_MAX, pauseNanos * 3 / 2));
         });
     }
 
-    private void round() {
+    private void round(boolean mayReplace) {
         var topics = Workplace.TOPICS.keySet().stream().flatMap(each -> Stream.of(each, each + "-old"))
                 .filter(site::has).map(each -> new DescribeConfigsRequest.Resource(Admin.TOPIC, each, null)).toList();
         if (topics.isEmpty()) return;
         ask(DescribeConfigsRequest.DEFAULT.withResources(topics), answer -> ((DescribeConfigsResponse) answer)
-                .results().stream().filter(each -> each.errorCode() == Errors.NONE).forEach(this::enforce));
+                .results().stream().filter(each -> each.errorCode() == Errors.NONE)
+                .forEach(each -> enforce(each, mayReplace)));
     }
 
-    private void enforce(DescribeConfigsResponse.Resource topic) {
+    private void enforce(DescribeConfigsResponse.Resource topic, boolean mayReplace) {
         Map<String, String> own = own(topic.configs());
         Map<String, String> all = CarriedSettings.values(topic.configs());
         assertTrue(own.keySet().stream().noneMatch(each -> each.startsWith("moldau.")), "the tool reads " + own);

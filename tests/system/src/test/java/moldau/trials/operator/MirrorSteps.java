@@ -13,8 +13,10 @@ import java.util.stream.Stream;
 import moldau.base.sim.SimHost;
 import moldau.status.MirrorStatus;
 import moldau.trials.operator.Workplace.Said;
+import moldau.wire.Errors;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.TopicMirror;
 
 /// The operator creates, verifies, promotes, fails over and deletes mirrors.
 final class MirrorSteps {
@@ -156,6 +158,8 @@ final class MirrorSteps {
         var words = new ArrayList<>(
                 List.of("mirror", "promote", mirror.name, "--still", "500ms", "--timeout", isFlawless ? "60s" : "6s"));
         if (accepts) words.add("--accept-left-out");
+        boolean fences = isFlawless && !at.tools.isEmpty();
+        if (fences) words.add("--fence-source");
         dryRun(mirror.to, words);
         Said said = at.underLoad((site, topic) -> site == mirror.to || !mirror.selected.contains(topic), 1,
                 () -> at.run(mirror.to, words));
@@ -165,7 +169,18 @@ final class MirrorSteps {
         at.saw(isPromoted ? "a mirror was promoted" : "a promotion was refused");
         if (!isPromoted) return;
         assertTrue(mirror.isComplete() || accepts, "an incomplete mirror was promoted");
+        if (fences) liftFence(mirror);
         release(mirror);
+    }
+
+    /// The fence outlasts the declarative tools, and a person lifts it. The producers of later steps rely on that.
+    private void liftFence(MirrorModel mirror) {
+        at.tools.forEach(DeclarativeTool::enforceNow);
+        at.universe.run(100 * Workplace.MILLI);
+        for (TopicModel each : mirror.topics()) {
+            assertEquals(Errors.POLICY_VIOLATION, ProducerLoad.tryOnce(mirror.from, each.name), "the fence is gone");
+            at.must(mirror.from, "topic", "alter", each.name, "--unset", TopicMirror.MOVED_TO);
+        }
     }
 
     /// A promotion whose command has run out of time may still end.

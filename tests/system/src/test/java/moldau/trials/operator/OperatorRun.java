@@ -62,6 +62,7 @@ final class OperatorRun {
 
     private void run() {
         everyday.setUp();
+        if (at.universe.seed() % 3 != 0) at.addDeclarativeTools();
         at.settle();
         for (int i = 0; i < STEPS; i++) {
             long events = at.universe.events();

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.base.sim.Chance;
 import moldau.base.sim.Universe;
+import moldau.client.net.Links;
 import moldau.trials.operator.TopicModel.Written;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
@@ -48,6 +49,18 @@ final class ProducerLoad {
             }
             for (Sender each : senders) if (each.topic == topic) each.start(chance.below(3), paceNanos);
         }
+    }
+
+    /// Sends a record that no model has, and returns the error code.
+    static short tryOnce(OperatedSite site, String topic) {
+        Links links = site.admin.links();
+        var builder = new BatchBuilder();
+        builder.append(links.wallMs(), null, new byte[1]);
+        var data = ProduceRequest.Topic.DEFAULT.withName(topic)
+                .withPartitionData(List.of(new ProduceRequest.Partition(0, builder.build(Head.DEFAULT))));
+        var request = new ProduceRequest(null, (short) -1, 5_000, List.of(data));
+        var answer = (ProduceResponse) links.await(links.ask(site.leader(topic, 0), request, PRODUCE_BY_NAME));
+        return answer.responses().getFirst().partitionResponses().getFirst().errorCode();
     }
 
     void awaitEnd() {

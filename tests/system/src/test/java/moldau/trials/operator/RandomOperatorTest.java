@@ -23,7 +23,8 @@ class RandomOperatorTest {
     private static final List<String> COMMON = List.of("a move was rehearsed", "a mirror was promoted",
             "a promotion was refused", "a mirror was failed over", "a failback continued a topic",
             "a backup was pruned", "topics were restored", "a topic was undeleted",
-            "a backup met an open transaction", "an application was moved");
+            "a backup met an open transaction", "an application was moved", "STRIMZI met a fence",
+            "TERRAFORM met a promoted topic", "STRIMZI met a restore", "TERRAFORM met a restore");
 
     @TempDir
     Path files;

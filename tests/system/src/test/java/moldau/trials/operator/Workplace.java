@@ -48,6 +48,8 @@ final class Workplace {
     final List<MirrorModel> mirrors = new ArrayList<>();
     /// The points in time between the steps.
     final List<Long> quietMoments = new ArrayList<>();
+    /// One for each cluster, or none.
+    final List<DeclarativeTool> tools = new ArrayList<>();
     final List<String> story = new ArrayList<>();
 
     private final Map<String, Integer> reached;
@@ -78,6 +80,18 @@ final class Workplace {
         SimHost host = universe.host("operator");
         host.use(bucket);
         this.operator = host.bootStepped();
+    }
+
+    /// Lets a declarative tool work on each cluster from now on, while commands run and while they wait for the bucket.
+    void addDeclarativeTools() {
+        story.add("declarative tools enforce the settings of all topics");
+        sites.forEach(each -> tools.add(new DeclarativeTool(this, each)));
+        Thread simulator = Thread.currentThread();
+        bucket.beforeEachUse(key -> {
+            if (key.contains("/records/") && Thread.currentThread() == simulator) {
+                tools.forEach(DeclarativeTool::enforceNow);
+            }
+        });
     }
 
     boolean oneIn(int count) {
@@ -135,9 +149,11 @@ final class Workplace {
         var all = new ArrayList<>(words);
         all.addAll(connection);
         story.add(where + ": moldau " + String.join(" ", words));
+        tools.forEach(each -> each.start(List.of("topic", "restore").contains(words.getFirst())));
         int exit = Main.run(new Terminal(InputStream.nullInputStream(),
                 new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8),
                 Map.of(), false, false, false, operator), all);
+        tools.forEach(DeclarativeTool::stop);
         var said = new Said(exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
         (said.out + said.err).lines().forEach(it -> story.add("      " + it));
         if (!said.succeeded()) story.add("      exit status " + exit);
