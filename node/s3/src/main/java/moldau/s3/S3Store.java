@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.StoreFault;
 import software.amazon.awssdk.core.exception.NonRetryableException;
@@ -211,6 +213,12 @@ final class S3Store implements ObjectStore {
         return call("list", folder, () -> client.listObjectsV2Paginator(
                 it -> it.bucket(bucket.name()).prefix(folder).delimiter("/")).contents().stream().map(S3Object::key)
                 .toList());
+    }
+
+    @Override
+    public Map<String, Long> sizesBelow(String folder) {
+        return call("list", folder, () -> client.listObjectsV2Paginator(it -> it.bucket(bucket.name()).prefix(folder))
+                .contents().stream().collect(Collectors.toMap(S3Object::key, S3Object::size, (_, later) -> later)));
     }
 
     @Override

@@ -358,32 +358,61 @@ public final class Backup {
     /// Copies each partition up to its end offset in `cut`, and records it in [#copies]. A deleted partition is removed
     /// from there.
     private void copy(List<Source> sources, ClusterCut cut) {
-        Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
         Map<TopicPartition, Source> owners = owners(sources);
-        Workers.map(admin, List.copyOf(owners.keySet()), options.threads(), each -> {
+        var busy = new ArrayList<TopicPartition>();
+        for (List<TopicPartition> some : Portions.of(owners.keySet())) {
+            var quiet = QuietPartitions.read(admin.links(),
+                    Workers.map(admin, some, Workers.WAITING_THREADS, each -> need(owners.get(each), each, cut)));
+            var isQuiet = some.stream().collect(Collectors.partitioningBy(quiet::has));
+            copyEach(isQuiet.get(true), owners, cut, quiet);
+            busy.addAll(isQuiet.get(false));
+        }
+        copyEach(busy, owners, cut, QuietPartitions.NONE);
+    }
+
+    private QuietPartitions.Need need(Source source, TopicPartition name, ClusterCut cut) {
+        Partition before = toBuildOn(source, name);
+        long from = Math.max(cut.starts().get(name), before == null ? 0 : before.end());
+        return new QuietPartitions.Need(
+                name, source.topic.topicId(), before == null ? -1 : before.lastEpoch(), from, cut.ends().get(name));
+    }
+
+    /// Returns what an earlier round or backup has copied, or null.
+    private Partition toBuildOn(Source source, TopicPartition name) {
+        Uuid topicId = source.topic.topicId();
+        return copies.get(new CopyKey(topicId, name.partition())) instanceof Partition soFar ? soFar
+                : earlier.toBuildOn(topicId.toString(), name, admin.links().wallMs(), source.compaction());
+    }
+
+    private void copyEach(List<TopicPartition> partitions, Map<TopicPartition, Source> owners, ClusterCut cut,
+            QuietPartitions quiet) {
+        Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
+        Workers.map(admin, partitions, options.threads(), each -> {
             Source source = owners.get(each);
             var key = new CopyKey(source.topic.topicId(), each.partition());
-            Partition soFar = copies.remove(key);
+            Partition before = toBuildOn(source, each);
+            copies.remove(key);
             try {
-                if (!deleted.contains(key.topicId)) copies.put(key, copy(source, each, soFar, cut));
+                if (!deleted.contains(key.topicId)) copies.put(key, copy(source, each, before, cut, quiet));
             } catch (PartitionLeader.TopicGone _) {
                 // It takes seconds to be sure of a deletion, which must not be spent again on each partition.
                 Set<Uuid> live = liveTopicIds();
-                sources.stream().map(it -> it.topic.topicId()).filter(it -> !live.contains(it)).forEach(deleted::add);
+                owners.values().stream().map(it -> it.topic.topicId()).filter(it -> !live.contains(it))
+                        .forEach(deleted::add);
             }
             return null;
         });
     }
 
-    /// @param soFar what an earlier round has copied, or null
-    private Partition copy(Source source, TopicPartition name, Partition soFar, ClusterCut cut) {
+    /// @param before see [#toBuildOn]
+    private Partition copy(
+            Source source, TopicPartition name, Partition before, ClusterCut cut, QuietPartitions quiet) {
         String topicId = source.topic.topicId().toString();
-        Partition before = soFar != null ? soFar
-                : earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
         String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-"
                 + (round == 1 ? "" : round + "-");
         var backup = new PartitionBackup(store, admin, name, source.topic.topicId(), notes, startedMs,
                 part -> checkpoint.reached(topicId, name, part));
+        backup.use(quiet);
         long start = cut.starts().get(name);
         long end = cut.ends().get(name);
         Partition copied = backup.copy(stem, before, start, end, source.compaction() != null);

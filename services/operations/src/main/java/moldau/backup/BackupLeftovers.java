@@ -66,6 +66,6 @@ final class BackupLeftovers {
             // A manifest that cannot be read may list any of the files, so all of them stay.
             return;
         }
-        keys.forEach(store::delete);
+        store.deleteAll(keys);
     }
 }

@@ -8,6 +8,8 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import moldau.backup.Manifest.RecordFile;
+import moldau.base.objectstore.FolderStore;
 import moldau.base.objectstore.KeyRing;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.StoreFault;
@@ -34,6 +38,8 @@ public final class BackupStore implements AutoCloseable {
     /// The latest time for which backup ids sort in chronological order.
     static final long ID_MS_MAX = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
+    /// Up to this size, reading a file takes little more than a round trip.
+    static final int SMALL_BYTES = 256 << 10;
     private static final DateTimeFormatter ID_FORMAT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final String MANIFESTS = "backups/";
@@ -42,7 +48,6 @@ public final class BackupStore implements AutoCloseable {
     private static final String SUFFIX = ".jsonl";
     /// About 4 MiB, and whole chunks of an encrypted file.
     private static final int READ_BYTES = 64 * RecordFileSeal.STORED_CHUNK_BYTES;
-    private static final int PROBED_WHOLE_BYTES = 256 << 10;
     private static final int SUMMARY_BYTES = 32 << 10;
     private static final int MANIFEST_BYTES_MAX = 512 << 20;
 
@@ -234,19 +239,24 @@ public final class BackupStore implements AutoCloseable {
         }
     }
 
-    /// Throws if a file is missing or has another size. Only a small file is read whole, for its checksum.
-    void probe(RecordFile file) {
-        if (file.bytes() <= PROBED_WHOLE_BYTES) {
-            read(file, _ -> {});
-            return;
-        }
+    /// Lists the stored size of every record file, by its key.
+    Map<String, Long> recordSizes() {
+        var sizes = new HashMap<String, Long>();
+        objects.sizesBelow(prefix + RECORDS).forEach((key, size) -> sizes.put(key.substring(prefix.length()), size));
+        return sizes;
+    }
+
+    /// Throws if a file is missing or has another size. Only a small file is read, for its checksum.
+    ///
+    /// @param sizes see [#recordSizes]
+    void check(RecordFile file, Map<String, Long> sizes) {
         long size = RecordFileSeal.storedBytes(file);
-        try {
-            if (objects.read(prefix + file.key(), size - 1, 2).remaining() == 1) return;
-        } catch (StoreFault e) {
-            throw whyUnread(file, e);
+        if (!sizes.containsKey(file.key())) throw BackupFailure.damaged(nameOf(file.key()), "is missing");
+        if (file.bytes() <= SMALL_BYTES) {
+            read(file, _ -> {});
+        } else if (sizes.get(file.key()) != size) {
+            throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + size + " bytes");
         }
-        throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + size + " bytes");
     }
 
     /// Returns the exception for a failed read. The backup counts as damaged only if the file is missing from the
@@ -261,10 +271,9 @@ public final class BackupStore implements AutoCloseable {
     ///
     /// @param progress gets the size of each file that is intact
     public void verify(List<RecordFile> files, LongConsumer progress) {
-        Workers.map(files, Workers.COMMAND_THREADS, each -> {
+        inParallel(files, each -> {
             read(each, _ -> {});
             progress.accept(each.bytes());
-            return each;
         });
     }
 
@@ -273,16 +282,21 @@ public final class BackupStore implements AutoCloseable {
     /// @return what is wrong with each damaged file
     Map<RecordFile, String> findDamaged(List<RecordFile> files, LongConsumer progress) {
         var damaged = new ConcurrentHashMap<RecordFile, String>();
-        Workers.map(files, Workers.COMMAND_THREADS, each -> {
+        inParallel(files, each -> {
             try {
                 read(each, _ -> {});
             } catch (BackupFailure e) {
                 damaged.put(each, e.getMessage());
             }
             progress.accept(each.bytes());
-            return each;
         });
         return damaged;
+    }
+
+    private static void inParallel(List<RecordFile> files, Consumer<RecordFile> work) {
+        var isSmall = files.stream().collect(Collectors.partitioningBy(each -> each.bytes() <= SMALL_BYTES));
+        Workers.forEach(isSmall.get(true), Workers.WAITING_THREADS, work);
+        Workers.forEach(isSmall.get(false), Workers.COMMAND_THREADS, work);
     }
 
     byte[] readWhole(String key) {
@@ -327,6 +341,11 @@ public final class BackupStore implements AutoCloseable {
 
     void delete(String key) {
         objects.delete(prefix + key);
+    }
+
+    /// A directory is removed with its last file, so its files go one after the other.
+    void deleteAll(Collection<String> all) {
+        Workers.forEach(List.copyOf(all), objects instanceof FolderStore ? 1 : Workers.WAITING_THREADS, this::delete);
     }
 
     /// The names of the files in a folder.

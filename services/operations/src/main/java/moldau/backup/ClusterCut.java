@@ -10,8 +10,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
 import moldau.client.net.Wait;
+import moldau.wire.Errors;
+import moldau.wire.message.ListOffsetsRequest;
+import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.Request;
 
 /// The offsets of groups and partitions at one moment, at which a backup ends.
 ///
@@ -28,6 +34,9 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
     private static final long TRANSACTIONS_WAIT_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
 
+    private record Reading(
+            List<GroupOffsets> groups, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
+
     /// @param backup see [CommitPause]
     static ClusterCut take(Admin admin, String backup, Set<TopicPartition> partitions, Consumer<String> notes) {
         var groups = new GroupInventory(admin, notes);
@@ -36,13 +45,17 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
         var standing = CommitPause.Standing.UNSETTLED;
         for (int pauseMs : PAUSES_MS) {
             // A trial read opens the connections and waits for missing leaders, so that neither lengthens the pause.
-            read(admin, groups, shares, partitions, standing);
+            endingNow(admin, groups.committed(), partitions, standing);
+            var leaders = LeaderSnapshot.ofCluster(admin.links());
             try (var pause = new CommitPause(admin.links(), backup, pauseMs)) {
                 standing = pause.begin();
                 if (standing == CommitPause.Standing.UNSUPPORTED) break;
                 if (standing.isConsistent()) {
-                    ClusterCut cut = read(admin, groups, shares, partitions, standing);
-                    if (pause.end() == standing) return cut;
+                    Reading read = read(leaders, groups, partitions);
+                    long wallMs = admin.links().wallMs();
+                    if (pause.end() == standing && read != null && groups.whyIncomplete(leaders) == null) {
+                        return new ClusterCut(wallMs, sorted(shares, read.groups), read.starts, read.ends, standing);
+                    }
                     standing = CommitPause.Standing.UNSETTLED;
                 }
             }
@@ -53,9 +66,44 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
         return endingNow(admin, all, partitions, standing);
     }
 
-    private static ClusterCut read(Admin admin, GroupInventory groups, List<GroupOffsets> shares,
-            Set<TopicPartition> partitions, CommitPause.Standing standing) {
-        return endingNow(admin, sorted(shares, groups.committed()), partitions, standing);
+    /// Reads all offsets in two round trips, or three if there is a new group. Commits wait meanwhile, so it waits for
+    /// no leader and repeats nothing.
+    ///
+    /// @return null if something is missing. The next trial read waits for it, or throws the reason.
+    private static Reading read(LeaderSnapshot leaders, GroupInventory groups, Set<TopicPartition> partitions) {
+        List<GroupOffsets> committed;
+        try {
+            committed = groups.committedNow(leaders);
+        } catch (Refused | Unreachable e) {
+            if (e instanceof Unreachable it && it.isInterruption()) throw e;
+            return null;
+        }
+        var askedStarts = leaders.ask(partitions, some -> listOffsets(some, Admin.EARLIEST));
+        var askedEnds = leaders.ask(partitions, some -> listOffsets(some, Admin.LATEST));
+        Map<TopicPartition, Long> starts = offsets(leaders, askedStarts);
+        Map<TopicPartition, Long> ends = offsets(leaders, askedEnds);
+        if (!starts.keySet().equals(partitions) || !ends.keySet().equals(partitions)) return null;
+        // A leader may have looked up the end first.
+        starts.replaceAll((partition, start) -> Math.min(start, ends.get(partition)));
+        return new Reading(committed, starts, ends);
+    }
+
+    private static Request listOffsets(List<TopicPartition> partitions, long timestamp) {
+        return ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTimeoutMs(PAUSES_MS.getLast())
+                .withTopics(LeaderSnapshot.byTopic(partitions,
+                        each -> new ListOffsetsRequest.Partition(each.partition(), -1, timestamp),
+                        ListOffsetsRequest.Topic::new));
+    }
+
+    private static Map<TopicPartition, Long> offsets(LeaderSnapshot leaders, List<LeaderSnapshot.Asked> asked) {
+        var found = new TreeMap<TopicPartition, Long>();
+        leaders.await(asked, (_, answer) -> {
+            for (var topic : ((ListOffsetsResponse) answer).topics()) {
+                topic.partitions().stream().filter(row -> row.errorCode() == Errors.NONE).forEach(
+                        row -> found.put(new TopicPartition(topic.name(), row.partitionIndex()), row.offset()));
+            }
+        });
+        return found;
     }
 
     private static List<GroupOffsets> sorted(List<GroupOffsets> some, List<GroupOffsets> others) {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.backup.Manifest.Partition;
@@ -27,6 +28,8 @@ final class EarlierCopies {
     /// The topics of the last backup, by topic id.
     private final Map<String, Topic> topics = new HashMap<>();
     private final Set<RecordFile> files = new HashSet<>();
+    private final Map<String, Long> sizes;
+    private final Set<RecordFile> intact = ConcurrentHashMap.newKeySet();
     private long lastStartedMs;
     /// The id of the last backup of the same topics that is older than the new one; empty if there is none.
     private final String lastId;
@@ -45,6 +48,7 @@ final class EarlierCopies {
         this.checkpoint = checkpoint;
         this.isFull = isFull;
         this.notes = notes;
+        this.sizes = store.recordSizes();
         List<String> ids = store.ids();
         this.lastId = ids.reversed().stream().filter(id -> id.compareTo(begun.id()) < 0)
                 .filter(id -> hasSelection(id, begun.selection())).findFirst().orElse("");
@@ -122,7 +126,10 @@ final class EarlierCopies {
     /// @return null if all files are there
     private String whatIsWrong(Partition copy) {
         try {
-            copy.files().forEach(store::probe);
+            for (RecordFile each : copy.files()) {
+                if (!intact.contains(each)) store.check(each, sizes);
+                intact.add(each);
+            }
             return null;
         } catch (BackupFailure | StoreFault e) {
             return e.getMessage();

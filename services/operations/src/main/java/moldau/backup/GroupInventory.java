@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
+import java.util.function.Function;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.base.Endpoint;
@@ -21,21 +24,23 @@ import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
+import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
-import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
+import moldau.wire.message.Response;
 
 /// Reads how far a cluster's groups are: their committed offsets, and the state of share groups.
 final class GroupInventory {
     private static final String OFFSETS = "__consumer_offsets";
-    private static final int GROUPS_PER_REQUEST = 500;
     /// The last version of OffsetFetch that names topics.
     private static final short BY_NAME = 9;
 
     private final Admin admin;
     private final Links links;
     private final Consumer<String> notes;
+    /// The groups that each broker listed last time, without share groups.
+    private final Map<Endpoint, List<String>> known = new HashMap<>();
 
     GroupInventory(Admin admin, Consumer<String> notes) {
         this.admin = admin;
@@ -43,37 +48,53 @@ final class GroupInventory {
         this.notes = notes;
     }
 
-    /// Returns the committed offsets of all groups but share groups. Requests are batched, because transaction commits
-    /// are paused while this runs.
+    /// Returns the committed offsets of all groups but share groups.
     List<GroupOffsets> committed() {
-        var missing = new TreeSet<String>();
-        listGroups().stream().filter(each -> !isShare(each)).forEach(each -> missing.add(each.groupId()));
-        var groups = new ArrayList<GroupOffsets>();
-        for (Endpoint broker : missing.isEmpty() ? List.<Endpoint>of() : links.brokers()) {
-            for (List<String> some : missing.stream().gather(Gatherers.windowFixed(GROUPS_PER_REQUEST)).toList()) {
-                for (GroupOffsets each : committedAt(broker, some)) if (missing.remove(each.group())) groups.add(each);
-            }
-        }
-        // The request for one group waits for its coordinator, and throws the reason of a refusal.
-        for (String group : missing) {
-            var offsets = new ArrayList<Offset>();
-            admin.groups().committed(group).forEach((at, it) -> offsets.add(
-                    new Offset(at.topic(), at.partition(), it.offset(), Objects.toString(it.metadata(), ""))));
-            groups.add(group(group, false, offsets));
-        }
-        return groups.stream().filter(each -> !each.offsets().isEmpty()).toList();
+        return fromAllCoordinators(this::committedNow);
     }
 
-    /// @return those of the groups that the broker has answered for
-    private List<GroupOffsets> committedAt(Endpoint broker, List<String> groups) {
-        var request = OffsetFetchRequest.DEFAULT.withGroups(groups.stream()
-                .map(each -> OffsetFetchRequest.Group.DEFAULT.withGroupId(each).withTopics(null)).toList());
-        try {
-            return ((OffsetFetchResponse) links.await(links.ask(broker, request, BY_NAME))).groups().stream()
-                    .filter(each -> each.errorCode() == Errors.NONE).map(GroupInventory::group).toList();
-        } catch (Unreachable _) {
-            return List.of();
+    /// Asks all brokers at once, and repeats nothing. Transaction commits may be paused meanwhile, so the offsets of
+    /// known groups are fetched in the same round trip as the list that may show new ones. The result is complete only
+    /// if [#whyIncomplete(LeaderSnapshot)] finds no reason afterwards.
+    List<GroupOffsets> committedNow(LeaderSnapshot cluster) {
+        var fetches = new ArrayList<CompletableFuture<Response>>();
+        var early = new HashMap<>(known);
+        known.clear();
+        for (Endpoint each : cluster.brokers()) fetches.addAll(fetch(each, early.getOrDefault(each, List.of())));
+        list(cluster.brokers()).forEach((broker, listed) -> {
+            List<String> names = listed.stream().filter(it -> !isShare(it)).map(it -> it.groupId()).toList();
+            Set<String> asked = Set.copyOf(early.getOrDefault(broker, List.of()));
+            fetches.addAll(fetch(broker, names.stream().filter(each -> !asked.contains(each)).toList()));
+            known.put(broker, names);
+        });
+        var groups = new TreeMap<String, GroupOffsets>();
+        for (var answer : fetches) {
+            for (OffsetFetchResponse.Group each : ((OffsetFetchResponse) links.await(answer)).groups()) {
+                // The group was deleted after it was listed.
+                if (each.errorCode() == Errors.GROUP_ID_NOT_FOUND) continue;
+                Refused.check(each.errorCode(), "group " + each.groupId(), null);
+                groups.put(each.groupId(), group(each));
+            }
         }
+        return groups.values().stream().filter(each -> !each.offsets().isEmpty()).toList();
+    }
+
+    private List<CompletableFuture<Response>> fetch(Endpoint broker, List<String> groups) {
+        return Portions.of(groups).stream().map(some -> OffsetFetchRequest.DEFAULT.withGroups(some.stream()
+                        .map(each -> OffsetFetchRequest.Group.DEFAULT.withGroupId(each).withTopics(null)).toList()))
+                .map(request -> links.ask(broker, request, BY_NAME)).toList();
+    }
+
+    private Map<Endpoint, List<ListGroupsResponse.Group>> list(Collection<Endpoint> brokers) {
+        var asked = new LinkedHashMap<Endpoint, CompletableFuture<Response>>();
+        brokers.forEach(each -> asked.put(each, links.ask(each, ListGroupsRequest.DEFAULT)));
+        var listed = new LinkedHashMap<Endpoint, List<ListGroupsResponse.Group>>();
+        asked.forEach((broker, response) -> {
+            var answer = (ListGroupsResponse) links.await(response);
+            Refused.check(answer.errorCode(), "groups of " + broker, null);
+            listed.put(broker, answer.groups());
+        });
+        return listed;
     }
 
     private static GroupOffsets group(OffsetFetchResponse.Group fetched) {
@@ -92,41 +113,50 @@ final class GroupInventory {
     }
 
     List<GroupOffsets> shares() {
-        return listGroups().stream().filter(GroupInventory::isShare).map(each -> share(each.groupId()))
+        List<String> names = listGroups().stream().filter(GroupInventory::isShare).map(it -> it.groupId()).toList();
+        if (names.isEmpty()) return List.of();
+        var cluster = LeaderSnapshot.ofCluster(links);
+        return Workers.map(admin, names, Workers.WAITING_THREADS, each -> share(each, cluster)).stream()
                 .filter(each -> !each.offsets().isEmpty()).toList();
     }
 
     /// A share group reads a partition that was added to its topic from the first record, but has no offset there until
     /// a member has seen it. Without one, the restored group would begin at the end.
-    private GroupOffsets share(String group) {
+    private GroupOffsets share(String group, LeaderSnapshot cluster) {
         var starts = new TreeMap<TopicPartition, Offset>();
         admin.groups().shares().states(group).forEach((at, it) -> starts.put(at, new Offset(at.topic(), at.partition(),
                 it.startOffset(), "", it.state() == null ? null : Base64.getEncoder().encodeToString(it.state()))));
         for (String name : starts.keySet().stream().map(TopicPartition::topic).distinct().toList()) {
-            if (!(admin.topic(name) instanceof MetadataResponse.Topic topic)) continue;
-            for (int i = 0; i < topic.partitions().size(); i++) {
+            for (int i = 0; i < cluster.partitions(name).size(); i++) {
                 starts.putIfAbsent(new TopicPartition(name, i), new Offset(name, i, 0, "", ""));
             }
         }
         return group(group, true, starts.values());
     }
 
+    List<ListGroupsResponse.Group> listGroups() {
+        return fromAllCoordinators(_ -> listLoadedGroups());
+    }
+
     /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker
     /// lists the groups of a partition that has no leader, or whose leader changes between two answers.
-    List<ListGroupsResponse.Group> listGroups() {
+    private <G> List<G> fromAllCoordinators(Function<LeaderSnapshot, List<G>> read) {
         Wait wait = Wait.on(links).upTo(links.timeoutMs());
         while (true) {
             RuntimeException failure;
             try {
-                Map<Integer, Lead> before = coordinators();
-                List<ListGroupsResponse.Group> groups = listLoadedGroups();
-                String doubt = whyIncomplete(before, coordinators());
-                if (before.isEmpty() && !groups.isEmpty()) {
+                var before = LeaderSnapshot.ofCluster(links);
+                List<G> groups = read.apply(before);
+                String doubt = whyIncomplete(before);
+                if (before.partitions(OFFSETS).isEmpty() && !groups.isEmpty()) {
                     notes.accept("Groups may be missing, because this user may not describe " + OFFSETS + ".");
                 }
                 if (doubt == null) return groups;
                 failure = BackupFailure.refused("the backup would lack groups, because " + doubt);
             } catch (Unreachable e) {
+                failure = e;
+            } catch (Refused e) {
+                if (!Errors.retriable(e.code())) throw e;
                 failure = e;
             }
             if (!wait.again()) throw failure;
@@ -142,11 +172,17 @@ final class GroupInventory {
     /// @param broker -1 if the partition has no leader
     record Lead(int broker, int epoch) {}
 
-    private Map<Integer, Lead> coordinators() {
+    private static Map<Integer, Lead> coordinators(LeaderSnapshot cluster) {
         var leads = new TreeMap<Integer, Lead>();
-        admin.topics().stream().filter(each -> each.name().equals(OFFSETS)).flatMap(each -> each.partitions().stream())
+        cluster.partitions(OFFSETS)
                 .forEach(it -> leads.put(it.partitionIndex(), new Lead(it.leaderId(), it.leaderEpoch())));
         return leads;
+    }
+
+    /// @param before was taken before the groups were read
+    /// @return null if no coordinator can have been missed
+    String whyIncomplete(LeaderSnapshot before) {
+        return whyIncomplete(coordinators(before), coordinators(LeaderSnapshot.ofCluster(links)));
     }
 
     /// @return null if every partition of the offsets topic had the same leader before and after groups were listed

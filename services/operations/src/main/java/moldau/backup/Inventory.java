@@ -139,8 +139,8 @@ public final class Inventory {
     }
 
     private List<Settings> groupSettings() {
-        return admin.configured(Admin.GROUP).stream()
-                .map(group -> new Settings(group, own(admin.configs(Admin.GROUP, group, null), OF_GROUP))).toList();
+        return new BulkAdmin(admin).configs(Admin.GROUP, admin.configured(Admin.GROUP), null).entrySet().stream()
+                .map(each -> new Settings(each.getKey(), own(each.getValue(), OF_GROUP))).toList();
     }
 
     List<Acl> acls() {

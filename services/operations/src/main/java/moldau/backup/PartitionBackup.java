@@ -53,6 +53,7 @@ final class PartitionBackup {
     private boolean isSpoiled;
     private boolean hasUnexplainedGap;
     private int freshStarts;
+    private QuietPartitions quiet = QuietPartitions.NONE;
 
     /// @param backupMs when the backup began
     /// @param progress gets the copy so far whenever a file is full
@@ -66,6 +67,11 @@ final class PartitionBackup {
         this.name = name;
         this.notes = notes;
         this.progress = progress;
+    }
+
+    /// Lets the copy use what the leader has already answered.
+    void use(QuietPartitions answers) {
+        quiet = answers;
     }
 
     /// @param stem the beginning of the keys of new files
@@ -140,6 +146,7 @@ final class PartitionBackup {
 
     private long endOf(int epoch) {
         assert epoch >= 0 : name + " has no epoch to ask for";
+        if (quiet.endOf(name, epoch) instanceof Long end) return end;
         var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
                 new OffsetForLeaderEpochRequest.Topic(name.topic(),
                         List.of(new OffsetForLeaderEpochRequest.Partition(name.partition(), -1, epoch)))));
@@ -188,7 +195,8 @@ final class PartitionBackup {
         while (position < end && !isSpoiled) {
             long before = position;
             try {
-                take(log.fetch(position), end, writer);
+                StoredBatches.Fetched early = quiet.takeBatches(name, position);
+                take(early == null ? log.fetch(position) : early, end, writer);
             } catch (Refused e) {
                 if (e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
                 skipDeleted();

@@ -30,7 +30,7 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 /// Sends the batches of one partition to its leader, which appends them at their offsets. Sending a batch twice
 /// changes nothing, so an interrupted restore can be run again.
 final class PartitionRestore {
-    private static final int REQUEST_BYTES = 2 << 20;
+    static final int REQUEST_BYTES = 2 << 20;
     /// Every cluster gives out producer ids from 0, and a new producer with the id of a restored one would have its
     /// first batches dropped as duplicates. So restored ids move to a range that no cluster reaches. Ids that an
     /// earlier restore has moved move again, and stay apart from the others.
@@ -86,17 +86,16 @@ final class PartitionRestore {
         this.end = partition.end();
     }
 
-    /// Asks the leader whether the partition is empty. The request succeeds only once the leader rejects producers, so
-    /// the answer stays true.
-    boolean isEmpty() {
-        return ask(new WriteTxnMarkersRequest.Restore(topicId, name.partition(), 0, 0, false, new byte[0]))
-                .endOffset() == 0;
-    }
-
     /// @param damaged files whose offsets stay without records
     /// @param progress gets the number of bytes that were read
     Result run(Set<RecordFile> damaged, LongConsumer progress) {
-        send(false);
+        send();
+        read(damaged, progress);
+        return finish(ask(lastRequest()));
+    }
+
+    /// Reads the files, and sends all but what fits into [#lastRequest].
+    void read(Set<RecordFile> damaged, LongConsumer progress) {
         for (RecordFile file : partition.files()) {
             if (damaged.contains(file)) followsDamage = true;
             else store.read(file, piece -> take(file, piece));
@@ -105,22 +104,30 @@ final class PartitionRestore {
         // If the last offsets have no records, an empty batch advances the log to its end offset.
         if (end > 0 && (position < end || end == partition.start())) add(empty(end - 1));
         assert position <= end && end <= partition.end() : name + " is at " + position + " of " + end;
-        int aborted = send(true).abortedTransactions();
+    }
+
+    WriteTxnMarkersRequest.Restore lastRequest() {
+        return request(true);
+    }
+
+    /// @param answer to [#lastRequest]
+    Result finish(WriteTxnMarkersResponse.Restored answer) {
+        confirm(answer);
         if (confirmed < end) {
             throw BackupFailure.refused(name + " ends at offset " + confirmed + " instead of " + end
                     + ". Run the restore again");
         }
         timed.endsAt(end, partition.end());
-        return new Result(end, aborted, oldestMs, earlyRecordsLeftOut, isTruncated, timed);
+        return new Result(end, answer.abortedTransactions(), oldestMs, earlyRecordsLeftOut, isTruncated, timed);
     }
 
     /// Appends a batch that is not from the backup, after all that is restored.
     void append(Batch batch) {
-        send(false);
+        send();
         batch.patchBaseOffset(confirmed);
         end = batch.nextOffset();
         add(batch);
-        send(false);
+        send();
     }
 
     private void take(RecordFile file, ByteBuffer piece) {
@@ -229,21 +236,27 @@ final class PartitionRestore {
         if (!batch.isLegacy() && batch.hasProducerId()) {
             batch.patchProducer(batch.producerId() + PRODUCER_ID_SHIFT, batch.producerEpoch(), batch.baseSequence());
         }
-        if (unsent.size() > 0 && unsent.size() + batch.size() > REQUEST_BYTES) send(false);
+        if (unsent.size() > 0 && unsent.size() + batch.size() > REQUEST_BYTES) send();
         unsent.write(batch.buffer().array(), batch.buffer().arrayOffset() + batch.position(), batch.size());
     }
 
-    private WriteTxnMarkersResponse.Restored send(boolean isLast) {
+    private void send() {
+        confirm(ask(request(false)));
+    }
+
+    private WriteTxnMarkersRequest.Restore request(boolean isLast) {
         var restore = new WriteTxnMarkersRequest.Restore(
                 topicId, name.partition(), confirmed, partition.start(), isLast, unsent.toByteArray());
         unsent.reset();
-        WriteTxnMarkersResponse.Restored answer = ask(restore);
-        assert answer.endOffset() >= confirmed : name + " went back from " + confirmed + " to " + answer.endOffset();
-        confirmed = answer.endOffset();
-        return answer;
+        return restore;
     }
 
-    private WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
+    private void confirm(WriteTxnMarkersResponse.Restored answer) {
+        assert answer.endOffset() >= confirmed : name + " went back from " + confirmed + " to " + answer.endOffset();
+        confirmed = answer.endOffset();
+    }
+
+    WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
         var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(restore));
         return leader.ask(at -> {
             var response = (WriteTxnMarkersResponse) links.await(links.ask(at, request));

@@ -55,7 +55,7 @@ final class Pruning {
             if (isCovered(each) && selection == null || isOfSameJob(each.summary())) kept++;
         }
         for (String id : (unread.isEmpty() ? old : spareFilesUpTo(unread.lastKey(), old)).reversed()) {
-            unneededFiles(id).forEach(store::delete);
+            store.deleteAll(unneededFiles(id));
             store.delete(BackupStore.manifestKey(id));
         }
         if (!unread.isEmpty()) throw unread.lastEntry().getValue();

@@ -1,6 +1,7 @@
 package moldau.backup;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,24 +13,18 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
+import moldau.backup.RecordRestore.Job;
 import moldau.base.Printable;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.net.PartitionLeader;
 import moldau.client.net.StoredBatches;
 import moldau.registry.store.ReservedIds;
-import moldau.status.MirrorStatus;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.TopicState;
-import moldau.wire.message.DescribeClusterResponse;
-import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.MetadataResponse;
-import moldau.wire.mirror.TopicMirror;
 
 /// One restore into a running cluster. It changes nothing before the cluster has accepted every topic in a dry run
 /// and every file has passed its checksum.
@@ -45,6 +40,8 @@ public final class Restore {
     private static final String UNCHECKED = "unchecked:";
 
     private final Admin admin;
+    private final BulkAdmin bulk;
+    private final RecordRestore records;
     private final BackupStore store;
     private final RestorePlan plan;
     private final Options options;
@@ -75,25 +72,20 @@ public final class Restore {
 
     private record Target(Topic topic, Admin.NewTopic wanted, Found found) {}
 
-    private record Job(Target target, Uuid topicId, TopicPartition name) {
-        Manifest.Partition partition() {
-            return target.topic.partitions().get(name.partition());
-        }
-    }
-
     /// Finds out what has to be done, and changes nothing.
     ///
     /// @param notes gets a sentence for each thing that the operator should know
     public Restore(Admin admin, BackupStore store, RestorePlan plan, Options options, Consumer<String> notes) {
         this.admin = admin;
+        this.bulk = new BulkAdmin(admin);
+        this.records = new RecordRestore(admin, store, plan);
         this.store = store;
         this.plan = plan;
         this.options = options;
         this.notes = notes;
         plan.checkNewName(options.newName());
         plan.gaps().forEach(each -> notes.accept(each.note()));
-        int brokers = checkBrokers();
-        for (Topic each : plan.topics()) consider(each, brokers);
+        considerTopics(checkBrokers());
         stateChanges = plan.isWhole() ? considerState() : null;
         groups = GroupRestore.of(admin, plan.state().groups(), names());
         settings = stateChanges != null ? stateChanges : groups.missingSettings(admin, plan.state(), notes);
@@ -166,39 +158,52 @@ public final class Restore {
     }
 
     private int checkBrokers() {
-        List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
-        for (DescribeClusterResponse.Broker each : brokers) {
-            var keys = List.of(BACKUP_TO);
-            if (!admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), keys).isEmpty()) continue;
-            throw BackupFailure.refused("broker " + each.brokerId() + " runs Apache Kafka or an older release of"
+        var brokers = bulk.brokerConfigs(List.of(BACKUP_TO));
+        brokers.forEach((id, known) -> {
+            if (!known.isEmpty()) return;
+            throw BackupFailure.refused("broker " + id + " runs Apache Kafka or an older release of"
                     + " Moldau, and cannot append records at their old offsets");
-        }
+        });
         return brokers.size();
     }
 
-    private void consider(Topic topic, int brokers) {
-        String name = options.newName() == null ? topic.name() : options.newName();
+    private String nameOf(Topic topic) {
+        return options.newName() == null ? topic.name() : options.newName();
+    }
+
+    private void considerTopics(int brokers) {
+        Map<String, PresentTopic> present = PresentTopic.find(admin, plan.topics().stream().map(this::nameOf).toList());
+        var comparable = new ArrayList<TopicPartition>();
+        for (Topic each : plan.topics()) {
+            if (present.get(nameOf(each)) instanceof PresentTopic it && it.mirror() == null && it.mark() == null
+                    && it.partitions().size() == each.partitions().size()) {
+                comparable.addAll(it.partitions());
+            }
+        }
+        Map<TopicPartition, Long> ends = admin.offsets(comparable, Admin.LATEST);
+        for (Topic each : plan.topics()) consider(each, present.get(nameOf(each)), ends, brokers);
+        bulk.create(newTopics(), true);
+        bulk.alterTopics(byName(existing(), Admin.NewTopic::configs), true);
+    }
+
+    /// @param present null if the cluster has no topic of that name
+    private void consider(Topic topic, PresentTopic present, Map<TopicPartition, Long> ends, int brokers) {
+        String name = nameOf(topic);
         var configs = new TreeMap<>(topic.configs());
         configs.putAll(options.configs());
         configs.put(MARK, topic.id() + " of " + plan.source());
         int replicas = options.replicas() > 0 ? options.replicas() : Math.min(topic.replicas(), brokers);
         var wanted = new Admin.NewTopic(name, topic.partitions().size(), (short) replicas, configs);
-        String mirror = mirrorOf(name);
+        String mirror = present == null ? null : present.mirror();
         if (mirror != null && !options.skipsExisting()) {
             throw BackupFailure.refused("topic " + name + " is copied by mirror " + Printable.escape(mirror)
                     + ". Restore under another name with --as, or leave it alone with --skip-existing");
         }
-        Found found = mirror == null ? find(wanted) : null;
-        if (found == null && !options.skipsExisting()) {
-            throw BackupFailure.refused("topic " + name + " exists, and a restore never overwrites a topic. Delete it,"
-                    + " restore under another name with --as, or leave it alone with --skip-existing");
-        }
+        Found found = mirror == null ? find(wanted, present, ends) : null;
         if (found == null) {
-            notes.accept("Topic " + name + " exists and is left alone.");
+            leaveAlone(topic, ends);
             return;
         }
-        if (found == Found.NOTHING) admin.createTopic(wanted, true);
-        else admin.alterConfigs(Admin.TOPIC, name, changes(wanted.configs()), true);
         if (found == Found.NOTHING && options.replicas() < 0 && replicas < topic.replicas()) {
             notes.accept("Topic " + name + " gets " + replicas + " of its " + topic.replicas() + " replicas, because"
                     + " there are no more brokers.");
@@ -206,19 +211,31 @@ public final class Restore {
         targets.add(new Target(topic, wanted, found));
     }
 
-    /// @return null unless the topic exists and is mirrored
-    private String mirrorOf(String topic) {
-        MetadataResponse.Topic existing = admin.topic(topic);
-        return existing == null ? null
-                : MirrorStatus.topicSetting(admin, List.of(existing), TopicMirror.NAME).get(topic);
+    /// A topic that ends before the backup may be what a restore left when it lost its [#MARK]. Nobody is advised to
+    /// skip such a topic, and whoever does is told what it lacks.
+    private void leaveAlone(Topic topic, Map<TopicPartition, Long> ends) {
+        String name = nameOf(topic);
+        long lacking = 0;
+        for (int i = 0; i < topic.partitions().size(); i++) {
+            Manifest.Partition saved = topic.partitions().get(i);
+            long end = Math.max(saved.start(), ends.getOrDefault(new TopicPartition(name, i), saved.end()));
+            lacking += Math.max(0, saved.end() - end);
+        }
+        String shortfall = " It lacks " + lacking + " of the backup's offsets. To get them, delete it and restore"
+                + " again, or restore under another name with --as";
+        if (options.skipsExisting()) {
+            notes.accept("Topic " + name + " exists and is left alone." + (lacking > 0 ? shortfall + "." : ""));
+            return;
+        }
+        throw BackupFailure.refused("topic " + name + " exists, and a restore never overwrites a topic."
+                + (lacking > 0 ? shortfall
+                        : " Delete it, restore under another name with --as, or leave it alone with --skip-existing"));
     }
 
     /// @return null if another topic is in the way
-    private Found find(Admin.NewTopic wanted) {
-        MetadataResponse.Topic existing = admin.topic(wanted.name());
+    private static Found find(Admin.NewTopic wanted, PresentTopic existing, Map<TopicPartition, Long> ends) {
         if (existing == null) return Found.NOTHING;
-        String mark = Inventory.own(admin.configs(Admin.TOPIC, wanted.name(), List.of(MARK)), Inventory.OF_TOPIC)
-                .get(MARK);
+        String mark = existing.mark();
         boolean isUnchecked = uncheckedMark(wanted).equals(mark);
         if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
             // Even --skip-existing must not skip a partly restored topic, because it is incomplete and refuses
@@ -229,18 +246,26 @@ public final class Restore {
         }
         if (existing.partitions().size() != wanted.partitions()) return null;
         if (mark != null) return isUnchecked ? Found.EMPTY_TOPIC : Found.INTERRUPTED_RESTORE;
-        boolean isEmpty = admin.offsets(admin.partitions(wanted.name()), Admin.LATEST).values().stream()
-                .allMatch(end -> end == 0);
-        return isEmpty ? Found.EMPTY_TOPIC : null;
+        return existing.partitions().stream().allMatch(each -> ends.get(each) == 0) ? Found.EMPTY_TOPIC : null;
     }
 
     private static String uncheckedMark(Admin.NewTopic wanted) {
         return UNCHECKED + wanted.configs().get(MARK);
     }
 
-    private static List<Admin.ConfigOp> changes(Map<String, String> configs) {
-        return configs.entrySet().stream()
-                .map(it -> new Admin.ConfigOp(it.getKey(), Admin.ConfigOp.SET, it.getValue())).toList();
+    private List<Admin.NewTopic> newTopics() {
+        return targets.stream().filter(each -> each.found == Found.NOTHING).map(Target::wanted).toList();
+    }
+
+    private List<Target> existing() {
+        return targets.stream().filter(each -> each.found != Found.NOTHING).toList();
+    }
+
+    private static Map<String, Map<String, String>> byName(
+            List<Target> some, Function<Admin.NewTopic, Map<String, String>> settings) {
+        var all = new TreeMap<String, Map<String, String>>();
+        some.forEach(each -> all.put(each.wanted.name(), settings.apply(each.wanted)));
+        return all;
     }
 
     /// The topics that will be restored, under their names in the backup.
@@ -278,34 +303,33 @@ public final class Restore {
         verify(progress);
         var state = new StateRestore(admin);
         state.settings(settings);
-        var jobs = new ArrayList<Job>();
-        for (Target each : targets) jobs.addAll(prepare(each));
-        targets.forEach(this::keepInherited);
-        List<PartitionRestore.Result> results = Workers.map(admin, jobs, Workers.COMMAND_THREADS,
-                job -> atLeader(job, it -> it.run(damaged, progress)));
+        List<Job> jobs = prepare();
+        Map<String, Map<String, String>> inEffect = keepInherited();
+        Map<TopicPartition, PartitionRestore.Result> results = records.run(jobs, damaged, progress);
         var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
         var timed = new TreeMap<TopicPartition, TimedRecords>();
         var oldestMs = new TreeMap<String, Long>();
-        for (int i = 0; i < jobs.size(); i++) {
-            TopicPartition name = jobs.get(i).name;
-            starts.put(name, jobs.get(i).partition().start());
-            ends.put(name, results.get(i).end());
-            if (name.topic().equals(Backup.SCHEMAS)) reserveSchemaIds(jobs.get(i), results.get(i).end());
-            oldestMs.merge(name.topic(), results.get(i).oldestMs(), Math::min);
-            int aborted = results.get(i).abortedTransactions();
+        for (Job job : jobs) {
+            TopicPartition name = job.name();
+            PartitionRestore.Result result = results.get(name);
+            starts.put(name, job.partition().start());
+            ends.put(name, result.end());
+            if (name.topic().equals(Backup.SCHEMAS)) reserveSchemaIds(job, result.end());
+            oldestMs.merge(name.topic(), result.oldestMs(), Math::min);
+            int aborted = result.abortedTransactions();
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
-            noteEnd(name, results.get(i));
-            timed.put(name, results.get(i).timed());
+            noteEnd(name, result);
+            timed.put(name, result.timed());
         }
         if (plan.untilMs() != Long.MAX_VALUE) TimedRecords.notes(timed, plan.base().id()).forEach(notes);
-        oldestMs.forEach(this::warnOfRetention);
+        oldestMs.forEach((topic, ms) -> warnOfRetention(topic, inEffect.get(topic), ms));
         int restored = state.groups(groups.idleFrom(starts, notes), ends);
         if (restored < groups.idle().size()) {
             notes.accept("Some groups lack offsets, and may skip records. Before you start them, restore with --only"
                     + " offsets: --skip-existing sets none in a finished topic.");
         }
-        targets.forEach(this::unmark);
+        unmark(targets);
         if (stateChanges != null) state.access(stateChanges);
         var failures = new ArrayList<>(state.failures());
         // Active groups are no failure if the topic gets a new name: they read the original, and need no offsets in the
@@ -320,10 +344,10 @@ public final class Restore {
     /// Appends a reservation of schema ids to the restored schema topic. The topic still rejects producers, so no
     /// registry can assign an id first.
     private void reserveSchemaIds(Job job, long end) {
-        atLeader(job, partition -> {
-            long start = admin.offsets(List.of(job.name), Admin.EARLIEST).get(job.name);
-            Batch reservation = new ReservedIds(job.topicId.toString()).afterRestore(
-                    new StoredBatches(admin, job.name, job.topicId).between(start, end), admin.links().wallMs());
+        records.alone(job, partition -> {
+            long start = admin.offsets(List.of(job.name()), Admin.EARLIEST).get(job.name());
+            Batch reservation = new ReservedIds(job.topicId().toString()).afterRestore(
+                    new StoredBatches(admin, job.name(), job.topicId()).between(start, end), admin.links().wallMs());
             partition.append(reservation);
             return null;
         });
@@ -340,41 +364,68 @@ public final class Restore {
                 + " was wrong, restore with --backup or a later time.");
     }
 
-    private List<Job> prepare(Target target) {
+    /// Gives all topics their settings and their [#MARK].
+    private List<Job> prepare() {
         assert damaged != null : "a topic is changed before the backup is verified";
-        if (target.found == Found.NOTHING) return jobs(target, admin.createTopic(target.wanted, false).topicId());
-        String name = target.wanted.name();
-        if (target.found == Found.EMPTY_TOPIC) {
-            admin.alterConfigs(Admin.TOPIC, name, changes(Map.of(MARK, uncheckedMark(target.wanted))));
+        List<Target> empty = targets.stream().filter(each -> each.found == Found.EMPTY_TOPIC).toList();
+        bulk.alterTopics(byName(empty, each -> Map.of(MARK, uncheckedMark(each))), false);
+        var ids = new HashMap<String, Uuid>();
+        Map<String, Map<String, String>> wanted = byName(existing(), Admin.NewTopic::configs);
+        bulk.topics(wanted.keySet()).forEach((name, topic) -> ids.put(name, topic.topicId()));
+        for (String each : wanted.keySet()) if (!ids.containsKey(each)) throw RecordRestore.deleted(each);
+        List<TopicPartition> used = records.withRecords(jobs(empty, ids));
+        if (!used.isEmpty()) {
+            unmark(empty);
+            throw BackupFailure.refused("a producer wrote to topic " + used.getFirst().topic() + " as the restore"
+                    + " began. Stop the producer and delete the topic, or restore under another name with --as");
         }
-        MetadataResponse.Topic existing = admin.topic(name);
-        if (existing == null) throw deleted(name);
-        List<Job> jobs = jobs(target, existing.topicId());
-        if (target.found == Found.EMPTY_TOPIC
-                && !jobs.stream().allMatch(it -> atLeader(it, PartitionRestore::isEmpty))) {
-            unmark(target);
-            throw BackupFailure.refused("a producer wrote to topic " + name + " as the restore began. Stop the"
-                    + " producer and delete the topic, or restore under another name with --as");
+        bulk.alterTopics(wanted, false);
+        ids.putAll(bulk.create(newTopics(), false));
+        return jobs(targets, ids);
+    }
+
+    private static List<Job> jobs(List<Target> some, Map<String, Uuid> ids) {
+        var jobs = new ArrayList<Job>();
+        for (Target each : some) {
+            String name = each.wanted.name();
+            for (int i = 0; i < each.wanted.partitions(); i++) {
+                jobs.add(new Job(new TopicPartition(each.topic.name(), i), new TopicPartition(name, i), ids.get(name),
+                        each.topic.partitions().get(i), each.found == Found.INTERRUPTED_RESTORE));
+            }
         }
-        admin.alterConfigs(Admin.TOPIC, name, changes(target.wanted.configs()));
         return jobs;
     }
 
-    private static List<Job> jobs(Target target, Uuid topicId) {
-        return IntStream.range(0, target.wanted.partitions())
-                .mapToObj(i -> new Job(target, topicId, new TopicPartition(target.wanted.name(), i))).toList();
+    private void unmark(List<Target> some) {
+        bulk.alterTopics(byName(some, _ -> Collections.singletonMap(MARK, null)), false);
     }
 
-    private void unmark(Target target) {
-        admin.alterConfigs(Admin.TOPIC, target.wanted.name(),
-                List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
-    }
-
-    /// Sets the old brokers' defaults on the topic where this cluster's differ. Otherwise this cluster could refuse,
+    /// Sets the old brokers' defaults on the topics where this cluster's differ. Otherwise this cluster could refuse,
     /// delete or compact records that the old one kept.
-    private void keepInherited(Target target) {
+    ///
+    /// @return all settings that each topic has then
+    private Map<String, Map<String, String>> keepInherited() {
+        List<String> names = targets.stream().map(each -> each.wanted.name()).toList();
+        var described = new TopicArrival(admin.links()).call(() -> bulk.configs(Admin.TOPIC, names, null));
+        var changes = new TreeMap<String, Map<String, String>>();
+        var inEffect = new HashMap<String, Map<String, String>>();
+        for (Target each : targets) {
+            String name = each.wanted.name();
+            Map<String, String> kept = toKeep(each, Inventory.inherited(described.get(name)));
+            if (!kept.isEmpty()) changes.put(name, kept);
+            // The broker that answered may not have heard of the last change yet.
+            inEffect.put(name, CarriedSettings.values(described.get(name)));
+            inEffect.get(name).putAll(each.wanted.configs());
+            inEffect.get(name).putAll(kept);
+        }
+        bulk.alterTopics(changes, false);
+        changes.forEach((name, kept) -> notes.accept("Topic " + name + " gets the settings " + kept
+                + ", because this cluster has other defaults than the one that was backed up."));
+        return inEffect;
+    }
+
+    private Map<String, String> toKeep(Target target, Map<String, String> defaults) {
         var kept = new TreeMap<String, String>();
-        Map<String, String> defaults = Inventory.inherited(configsOf(target.wanted.name()));
         List<String> weakened = CarriedSettings.weakened(target.topic.inherited(), defaults);
         if (!weakened.isEmpty()) {
             notes.accept("Topic " + target.wanted.name() + " is less safe here. Its old brokers gave it "
@@ -385,35 +436,12 @@ public final class Restore {
             String there = target.topic.inherited().getOrDefault(key, here);
             if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
         });
-        if (kept.isEmpty()) return;
-        admin.alterConfigs(Admin.TOPIC, target.wanted.name(), changes(kept));
-        notes.accept("Topic " + target.wanted.name() + " gets the settings " + kept
-                + ", because this cluster has other defaults than the one that was backed up.");
-    }
-
-    private List<DescribeConfigsResponse.Config> configsOf(String topic) {
-        return new TopicArrival(admin.links()).call(() -> admin.configs(Admin.TOPIC, topic, null));
-    }
-
-    private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
-        var source = new TopicPartition(job.target.topic.name(), job.name.partition());
-        try {
-            return work.apply(new PartitionRestore(store, admin, job.name, job.topicId, job.partition(), plan.untilMs(),
-                    plan.earlierEnds().getOrDefault(source, 0L)));
-        } catch (PartitionLeader.TopicGone _) {
-            throw deleted(job.name.topic());
-        }
-    }
-
-    private static BackupFailure deleted(String topic) {
-        return BackupFailure.refused("topic " + topic + " was deleted during the restore");
+        return kept;
     }
 
     /// Records keep their timestamps, so retention may delete them minutes after they are back.
-    private void warnOfRetention(String topic, long oldestMs) {
-        var configs = new HashMap<String, String>();
-        configsOf(topic).forEach(each -> configs.put(each.name(), each.value()));
-        long retentionMs = Long.parseLong(configs.get("retention.ms"));
+    private void warnOfRetention(String topic, Map<String, String> configs, long oldestMs) {
+        long retentionMs = Long.parseLong(configs.get("retention.ms").strip());
         boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
         if (!deletes || admin.links().wallMs() - oldestMs <= retentionMs) return;
         notes.accept("Topic " + topic + " has records that are older than its retention, and brokers will delete them."

@@ -1,8 +1,9 @@
 package moldau.backup;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
@@ -13,9 +14,6 @@ import moldau.backup.ClusterState.Offset;
 import moldau.backup.Manifest.Topic;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.status.MirrorStatus;
-import moldau.wire.message.MetadataResponse;
-import moldau.wire.mirror.TopicMirror;
 
 /// A restore of only the group offsets or only the ACLs of a backup. It reads no file of records, and creating it
 /// changes nothing.
@@ -63,16 +61,17 @@ public final class StateOnlyRestore {
         if (offsets.idle().isEmpty()) {
             throw BackupFailure.notFound("backup " + plan.source() + " has no offsets of these groups in these topics");
         }
-        List<Offset> all = offsets.idle().stream().flatMap(it -> it.offsets().stream()).toList();
-        var starts = new HashMap<TopicPartition, Long>();
-        var ends = new HashMap<TopicPartition, Long>();
+        Set<String> read = offsets.idle().stream().flatMap(it -> it.offsets().stream()).map(Offset::topic)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // Setting offsets takes no permission to read a topic's settings.
+        Map<String, PresentTopic> present = PresentTopic.find(admin, read, _ -> {});
         for (Topic each : plan.topics()) {
             String name = names.get(each.name());
-            if (all.stream().noneMatch(it -> it.topic().equals(name))) continue;
-            checkTopic(admin, name, each, notes);
-            starts.putAll(admin.offsets(admin.partitions(name), Admin.EARLIEST));
-            ends.putAll(admin.offsets(admin.partitions(name), Admin.LATEST));
+            if (read.contains(name)) checkTopic(name, present.get(name), each, notes);
         }
+        List<TopicPartition> partitions = present.values().stream().flatMap(it -> it.partitions().stream()).toList();
+        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         offsets.idle().forEach(group -> noteLowered(group, ends, notes));
         List<GroupOffsets> raised = offsets.idleFrom(starts, notes);
         offsets.missingSettings(admin, plan.state(), notes).settings().forEach(each -> notes.accept(
@@ -87,22 +86,17 @@ public final class StateOnlyRestore {
         throw BackupFailure.notFound("no backup began before that time. The first is " + plan.base().id());
     }
 
-    private static void checkTopic(Admin admin, String name, Topic backedUp, Consumer<String> notes) {
-        MetadataResponse.Topic topic = admin.topic(name);
+    private static void checkTopic(String name, PresentTopic topic, Topic backedUp, Consumer<String> notes) {
         String obstacle = topic == null ? "does not exist"
                 : topic.partitions().size() < backedUp.partitions().size() ? "has fewer partitions than in the backup"
-                : has(admin, topic, TopicMirror.NAME) ? "gets its groups' offsets from a mirror"
-                : has(admin, topic, Restore.MARK) ? "is partly restored" : null;
+                : topic.mirror() != null ? "gets its groups' offsets from a mirror"
+                : topic.mark() != null ? "is partly restored" : null;
         if (obstacle != null) {
             throw BackupFailure.refused("topic " + name + " " + obstacle + ". Choose other topics with --topics");
         }
-        if (topic.topicId().toString().equals(backedUp.id())) return;
+        if (topic.id().toString().equals(backedUp.id())) return;
         notes.accept("Topic " + name + " is not the one that was backed up. The offsets fit only if it was restored or"
                 + " mirrored from that one.");
-    }
-
-    private static boolean has(Admin admin, MetadataResponse.Topic topic, String setting) {
-        return MirrorStatus.topicSetting(admin, List.of(topic), setting).containsKey(topic.name());
     }
 
     private static void noteLowered(GroupOffsets group, Map<TopicPartition, Long> ends, Consumer<String> notes) {

@@ -2,10 +2,14 @@ package moldau.backup;
 
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.GroupOffsets;
@@ -23,6 +27,7 @@ import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
+import moldau.wire.message.AlterUserScramCredentialsResponse;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
 
@@ -32,7 +37,7 @@ final class StateRestore {
     private static final int ACLS_PER_REQUEST = 5_000;
 
     private final Admin admin;
-    private final List<String> failures = new ArrayList<>();
+    private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
 
     StateRestore(Admin admin) {
         this.admin = admin;
@@ -46,21 +51,29 @@ final class StateRestore {
     /// @param ends where each restored partition ends. A consumer that began beyond the end would reset its offset.
     /// @return how many groups got offsets
     int groups(List<GroupOffsets> groups, Map<TopicPartition, Long> ends) {
-        int count = 0;
+        List<GroupOffsets> wanted = groups.stream().filter(each -> !within(each, ends).isEmpty()).toList();
+        var commits = new HashMap<String, Map<TopicPartition, Offset>>();
+        wanted.stream().filter(each -> !each.isShare()).forEach(each -> commits.put(each.group(), within(each, ends)));
+        Set<String> done = BulkCommits.commit(admin.links(), commits);
         var arrival = new TopicArrival(admin.links());
-        for (GroupOffsets group : groups) {
-            var offsets = new TreeMap<TopicPartition, Offset>();
-            for (Offset each : group.offsets()) {
-                var partition = new TopicPartition(each.topic(), each.partition());
-                if (!ends.containsKey(partition)) continue;
-                assert ends.get(partition) >= 0 : partition + " has no end";
-                offsets.put(partition, each.at(Math.min(each.offset(), ends.get(partition))));
-            }
-            if (offsets.isEmpty()) continue;
+        List<GroupOffsets> others = wanted.stream().filter(each -> !done.contains(each.group())).toList();
+        List<Boolean> areWritten = Workers.map(admin, others, Workers.WAITING_THREADS, group -> {
+            Map<TopicPartition, Offset> offsets = within(group, ends);
             Runnable write = group.isShare() ? () -> share(group.group(), offsets, ends) : () -> commit(group, offsets);
-            if (attempt("The offsets of group " + group.group(), () -> arrival.run(write))) count++;
+            return attempt("The offsets of group " + group.group(), () -> arrival.run(write));
+        });
+        return done.size() + Collections.frequency(areWritten, true);
+    }
+
+    private static Map<TopicPartition, Offset> within(GroupOffsets group, Map<TopicPartition, Long> ends) {
+        var offsets = new TreeMap<TopicPartition, Offset>();
+        for (Offset each : group.offsets()) {
+            var partition = new TopicPartition(each.topic(), each.partition());
+            if (!ends.containsKey(partition)) continue;
+            assert ends.get(partition) >= 0 : partition + " has no end";
+            offsets.put(partition, each.at(Math.min(each.offset(), ends.get(partition))));
         }
-        return count;
+        return offsets;
     }
 
     private void share(String group, Map<TopicPartition, Offset> starts, Map<TopicPartition, Long> ends) {
@@ -98,12 +111,10 @@ final class StateRestore {
 
     private Runnable writer(StateKind kind, StateChanges state) {
         return switch (kind) {
-            case BROKER_DEFAULTS ->
-                    () -> state.settings().stream().filter(it -> it.group() == null).forEach(this::settings);
-            case GROUP_SETTINGS ->
-                    () -> state.settings().stream().filter(it -> it.group() != null).forEach(this::settings);
-            case USERS -> () -> users(state.users());
-            case QUOTAS -> () -> state.quotas().forEach(it -> attempt("The quota of " + it.entity(), () -> quota(it)));
+            case BROKER_DEFAULTS -> () -> settings(Admin.BROKER, state, "The default settings of brokers");
+            case GROUP_SETTINGS -> () -> settings(Admin.GROUP, state, "The settings of group ");
+            case USERS -> () -> attempt("The credentials of users", () -> users(state.users()));
+            case QUOTAS -> () -> attempt("The quotas", () -> Portions.of(state.quotas()).forEach(this::quotas));
             case ACLS -> () -> attempt("The ACLs", () -> acls(state.acls()));
             // The first three are restored topic by topic, and a backup has none of the others.
             case TOPICS, SCHEMAS, GROUPS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, DELEGATION_TOKENS, DELETED_TOPICS,
@@ -111,38 +122,52 @@ final class StateRestore {
         };
     }
 
-    private void settings(Settings settings) {
-        var changes = new ArrayList<Admin.ConfigOp>();
-        settings.configs().forEach((key, value) -> changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
-        if (settings.group() == null) {
-            attempt("The default settings of brokers", () -> admin.alterConfigs(Admin.BROKER, "", changes));
-        } else {
-            attempt("The settings of group " + settings.group(),
-                    () -> admin.alterConfigs(Admin.GROUP, settings.group(), changes));
+    /// @param what precedes the resource's name in a failure
+    private void settings(byte type, StateChanges state, String what) {
+        var wanted = new TreeMap<String, Map<String, String>>();
+        for (Settings each : state.settings()) {
+            boolean isOfType = type == (each.group() == null ? Admin.BROKER : Admin.GROUP);
+            if (isOfType) wanted.put(Objects.toString(each.group(), ""), each.configs());
         }
+        new BulkAdmin(admin).alter(type, wanted, false, (name, why) -> failed(what + name, why));
     }
 
+    /// A request may name a user only once, so each mechanism has its own.
     private void users(List<User> users) {
-        Base64.Decoder base64 = Base64.getDecoder();
-        for (User each : users) {
-            var upsertion = AlterUserScramCredentialsRequest.Upsertion.DEFAULT.withName(each.name())
-                    .withMechanism((byte) each.mechanism()).withIterations(each.iterations())
-                    .withSalt(base64.decode(each.salt())).withStoredKey(base64.decode(each.storedKey()))
-                    .withServerKey(base64.decode(each.serverKey()));
-            attempt("The credentials of user " + each.name(), () -> admin.users().alter(
-                    AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(upsertion))));
+        var alike = users.stream().collect(Collectors.groupingBy(User::mechanism, TreeMap::new, Collectors.toList()));
+        for (List<User> some : alike.values().stream().flatMap(each -> Portions.of(each).stream()).toList()) {
+            var request = AlterUserScramCredentialsRequest.DEFAULT
+                    .withUpsertions(some.stream().map(StateRestore::upsertion).toList());
+            for (var each : admin.links().askAny(request, AlterUserScramCredentialsResponse.class).results()) {
+                attempt("The credentials of user " + each.user(),
+                        () -> Refused.check(each.errorCode(), "user " + each.user(), each.errorMessage()));
+            }
         }
     }
 
-    private void quota(Quota quota) {
-        var entry = new AlterClientQuotasRequest.Entry(
+    private static AlterUserScramCredentialsRequest.Upsertion upsertion(User user) {
+        Base64.Decoder base64 = Base64.getDecoder();
+        return AlterUserScramCredentialsRequest.Upsertion.DEFAULT.withName(user.name())
+                .withMechanism((byte) user.mechanism()).withIterations(user.iterations())
+                .withSalt(base64.decode(user.salt())).withStoredKey(base64.decode(user.storedKey()))
+                .withServerKey(base64.decode(user.serverKey()));
+    }
+
+    private void quotas(List<Quota> quotas) {
+        var request = new AlterClientQuotasRequest(quotas.stream().map(StateRestore::entry).toList(), false);
+        for (var each : admin.links().askAny(request, AlterClientQuotasResponse.class).entries()) {
+            var entity = new TreeMap<String, String>();
+            each.entity().forEach(it -> entity.put(it.entityType(), it.entityName()));
+            attempt("The quota of " + entity, () -> Refused.check(each.errorCode(), "quota", each.errorMessage()));
+        }
+    }
+
+    private static AlterClientQuotasRequest.Entry entry(Quota quota) {
+        return new AlterClientQuotasRequest.Entry(
                 quota.entity().entrySet().stream()
                         .map(it -> new AlterClientQuotasRequest.Entity(it.getKey(), it.getValue())).toList(),
                 quota.limits().entrySet().stream()
                         .map(it -> new AlterClientQuotasRequest.Operation(it.getKey(), it.getValue(), false)).toList());
-        var answer = admin.links().askAny(new AlterClientQuotasRequest(List.of(entry), false),
-                AlterClientQuotasResponse.class).entries().getFirst();
-        Refused.check(answer.errorCode(), "quota", answer.errorMessage());
     }
 
     private void acls(List<Acl> acls) {
@@ -161,8 +186,12 @@ final class StateRestore {
             step.run();
             return true;
         } catch (Refused e) {
-            failures.add(what + " could not be restored: " + e.getMessage());
+            failed(what, e);
             return false;
         }
+    }
+
+    private void failed(String what, Refused why) {
+        failures.add(what + " could not be restored: " + why.getMessage());
     }
 }

@@ -9,15 +9,18 @@ import moldau.wire.Errors;
 /// Waits for brokers that have not heard of a new topic yet. All calls share one deadline, so that a topic that was
 /// deleted again costs one timeout, and not one for each call.
 final class TopicArrival {
-    private final Wait wait;
+    private final Links links;
+    private final long deadlineMs;
 
     TopicArrival(Links links) {
-        this.wait = Wait.on(links).upTo(links.timeoutMs());
+        this.links = links;
+        this.deadlineMs = links.nowMs() + links.timeoutMs();
     }
 
     /// Repeats the call while it is refused for an unknown topic.
     <A> A call(Supplier<A> call) {
-        return wait.retry(call, e -> e instanceof Refused it && it.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        return Wait.on(links).upTo(Math.max(0, deadlineMs - links.nowMs()))
+                .retry(call, e -> e instanceof Refused it && it.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     void run(Runnable call) {

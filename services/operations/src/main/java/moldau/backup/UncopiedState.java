@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -21,7 +20,6 @@ import moldau.wire.inventory.StateKind;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
-import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// Names what a cluster has of the [StateKind]s that a backup or a mirror does not copy.
@@ -119,12 +117,7 @@ public final class UncopiedState {
 
     /// Returns all settings of each broker, by its id.
     public Map<Integer, List<Config>> brokers() {
-        if (brokers != null) return brokers;
-        var read = new TreeMap<Integer, List<Config>>();
-        for (MetadataResponse.Broker each : admin.links().metadata(List.of(), false).brokers()) {
-            read.put(each.nodeId(), admin.configs(Admin.BROKER, Integer.toString(each.nodeId()), null));
-        }
-        brokers = read;
-        return read;
+        if (brokers == null) brokers = new BulkAdmin(admin).brokerConfigs(null);
+        return brokers;
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import moldau.base.SteppedWorld;
@@ -12,6 +13,8 @@ import moldau.client.Admin;
 /// Works on a few partitions or files at a time. Each thread holds some megabytes, so their number bounds the memory.
 public final class Workers {
     static final int COMMAND_THREADS = 4;
+    /// For requests that have no bulk form and hold little memory, so that their time is nearly all waiting.
+    static final int WAITING_THREADS = 32;
 
     private Workers() {}
 
@@ -20,6 +23,13 @@ public final class Workers {
     static <A, B> List<B> map(Admin admin, List<A> all, int threads, Function<A, B> work) {
         if (admin.links().lentWorld() instanceof SteppedWorld) return all.stream().map(work).toList();
         return map(all, threads, work);
+    }
+
+    static <A> void forEach(List<A> all, int threads, Consumer<A> work) {
+        map(all, threads, each -> {
+            work.accept(each);
+            return null;
+        });
     }
 
     /// Applies `work` to all items in parallel, and waits for every thread. After the first failure no new item starts,

@@ -89,8 +89,20 @@ class EncryptedStoreTest {
             assertEquals(written, store.manifest(ID));
             assertEquals(written.summary(), store.summary(ID));
             assertArrayEquals(content(size), restore(store, ID));
-            store.probe(written.files().getFirst());
+            store.check(written.files().getFirst(), store.recordSizes());
         }
+    }
+
+    @Test
+    void aLargeFileIsCheckedByTheListingAlone() {
+        var file = backUp(store, ID, BackupStore.SMALL_BYTES + 1).files().getFirst();
+        Map<String, Long> sizes = store.recordSizes();
+        store.delete(file.key());
+
+        store.check(file, sizes);
+
+        assertThrows(BackupFailure.class, () -> store.check(file, store.recordSizes()));
+        assertThrows(BackupFailure.class, () -> store.check(file, Map.of(file.key(), sizes.get(file.key()) - 1)));
     }
 
     @Test

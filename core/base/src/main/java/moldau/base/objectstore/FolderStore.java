@@ -1,7 +1,9 @@
 package moldau.base.objectstore;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -152,6 +154,24 @@ public final class FolderStore implements ObjectStore {
     public List<String> folders(String folder) {
         return files(folder).stream().filter(key -> inFolder(() -> disk.isDirectory(new Path(key))))
                 .map(key -> key + "/").toList();
+    }
+
+    @Override
+    public Map<String, Long> sizesBelow(String folder) {
+        var sizes = new HashMap<String, Long>();
+        for (String key : list(folder)) {
+            var path = new Path(key);
+            if (inFolder(() -> disk.isDirectory(path))) {
+                sizes.putAll(sizesBelow(key + "/"));
+                continue;
+            }
+            try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
+                sizes.put(key, file.size());
+            } catch (DiskFault _) {
+                // A file that was just deleted, or cannot be opened, is not an object that anybody can read.
+            }
+        }
+        return sizes;
     }
 
     private List<String> files(String folder) {

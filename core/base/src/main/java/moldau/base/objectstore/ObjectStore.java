@@ -1,7 +1,9 @@
 package moldau.base.objectstore;
 
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import moldau.base.settings.Secret;
 
 /// The storage of tiered segments and backups: objects by key, each written once and whole. Every method blocks, may be
@@ -33,6 +35,15 @@ public interface ObjectStore extends AutoCloseable {
     ///
     /// @param folder empty for the root
     List<String> folders(String folder);
+
+    /// The size of each object in `folder` and in all folders below it, by its key. A store that knows the sizes
+    /// overrides this, which reads the objects.
+    default Map<String, Long> sizesBelow(String folder) {
+        var sizes = new HashMap<String, Long>();
+        for (String key : list(folder)) sizes.put(key, (long) read(key, 0, Integer.MAX_VALUE).remaining());
+        for (String each : folders(folder)) sizes.putAll(sizesBelow(each));
+        return sizes;
+    }
 
     /// Lists the unfinished uploads in `folder` that [#delete] can remove. A bucket returns none, because its lifecycle
     /// rule for incomplete uploads removes what a killed process leaves.

@@ -40,7 +40,8 @@ public final class StoredBatches {
             return new Batches().over(bytes);
         }
 
-        private boolean reaches(long offset) {
+        /// Whether a whole batch ends at this offset or after it.
+        public boolean reaches(long offset) {
             for (Batches all = batches(); all.next();) if (all.batch().lastOffset() >= offset) return true;
             return false;
         }

@@ -222,6 +222,23 @@ class BackupTest {
     }
 
     @Test
+    void nobodyIsAdvisedToSkipATopicThatLacksRecordsOfTheBackup() {
+        site.run("topic", "create", "short");
+        site.write("short", "one");
+        backUp("short");
+        assertEquals(0, restore("short").exit());
+        assertTrue(restore("short").err().contains("--skip-existing"));
+        site.write("short", "two", "three");
+        backUp("short");
+
+        Said said = restore("short");
+
+        assertTrue(said.exit() == 1 && said.err().contains("lacks 2 of the backup's offsets"), said::toString);
+        assertFalse(said.err().contains("--skip-existing"), said::toString);
+        assertTrue(restore("short", "--skip-existing").err().contains("lacks 2 of the backup's offsets"));
+    }
+
+    @Test
     void theMarkerOfARefusedProducerTakesNoOffsetOfTheBackup() {
         site.run("topic", "create", "marked");
         site.write("marked", "one", "two");

@@ -4,10 +4,12 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.StoreFault;
 import moldau.base.sim.RemoteService;
@@ -99,6 +101,11 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
     @Override
     public List<String> list(String folder) {
         return keys(folder).stream().filter(each -> each.indexOf('/', folder.length()) < 0).toList();
+    }
+
+    @Override
+    public Map<String, Long> sizesBelow(String folder) {
+        return keys(folder).stream().collect(Collectors.toMap(key -> key, key -> (long) objects.get(key).length));
     }
 
     @Override
