@@ -94,11 +94,13 @@ final class DeclarativeTool {
         awaitAnswers();
     }
 
-    /// Runs one whole round, in either way, while the operator does nothing.
+    /// Runs a whole round in each way, while the operator does nothing.
     void enforceNow() {
         awaitAnswers();
-        round(true);
-        awaitAnswers();
+        for (Way each : Way.values()) {
+            round(each);
+            awaitAnswers();
+        }
     }
 
     private void awaitAnswers() {
@@ -108,28 +110,27 @@ final class DeclarativeTool {
     private void plan(int ofShift, boolean mayReplace, long pauseNanos) {
         at.universe.after(chance.below(2 * pauseNanos), () -> {
             if (ofShift != shift) return;
-            if (unanswered == 0) round(mayReplace);
-            plan(ofShift, mayReplace, Math.min(PAUSE_NANOS_MAX, pauseNanos * 3 / 2));
+            if (unanswered == 0) round(mayReplace && chance.below(2) == 0 ? Way.TERRAFORM : Way.STRIMZI);
+            plan(ofShift, mayReplace, Math.min(PAUSE_NANOS_MAX, 3 * pauseNanos));
         });
     }
 
-    private void round(boolean mayReplace) {
+    private void round(Way way) {
         var topics = Workplace.TOPICS.keySet().stream().flatMap(each -> Stream.of(each, each + "-old"))
                 .filter(site::has).map(each -> new DescribeConfigsRequest.Resource(Admin.TOPIC, each, null)).toList();
         if (topics.isEmpty()) return;
         ask(DescribeConfigsRequest.DEFAULT.withResources(topics), answer -> ((DescribeConfigsResponse) answer)
                 .results().stream().filter(each -> each.errorCode() == Errors.NONE)
-                .forEach(each -> enforce(each, mayReplace)));
+                .forEach(each -> enforce(each, way)));
     }
 
-    private void enforce(DescribeConfigsResponse.Resource topic, boolean mayReplace) {
+    private void enforce(DescribeConfigsResponse.Resource topic, Way way) {
         Map<String, String> own = own(topic.configs());
         Map<String, String> all = CarriedSettings.values(topic.configs());
         assertTrue(own.keySet().stream().noneMatch(each -> each.startsWith("moldau.")), "the tool reads " + own);
         var declared = new TreeMap<>(own);
         declared.keySet().retainAll(CarriedSettings.OF_RECORDS);
         declared.put(INDEX_INTERVAL, Integer.toString(4_000 + chance.below(100)));
-        Way way = mayReplace && chance.below(2) == 0 ? Way.TERRAFORM : Way.STRIMZI;
         ask(way.request(topic.resourceName(), own, declared), answer -> {
             if (error(answer) == Errors.UNKNOWN_TOPIC_OR_PARTITION) return;
             assertEquals(Errors.NONE, error(answer), () -> way + " is refused at " + site + ": " + answer);

@@ -32,12 +32,13 @@ class DeclaredSettingsTest {
             THROTTLES, OF_A_MOVE);
     private static final Map<String, String> DECLARED = Map.of("retention.ms", "86400000");
 
+    private final Map<String, Integer> reached = new TreeMap<>();
     private Workplace at;
     private OperatedSite site;
 
     @BeforeEach
     void createATopicWithState(@TempDir Path files) {
-        at = new Workplace(1, files, new TreeMap<>());
+        at = new Workplace(1, files, reached);
         site = at.sites.getFirst();
         at.must(site, "topic", "create", "orders", "-p", "2", "-c", "segment.ms=600000");
         STATE.forEach(this::set);
@@ -70,6 +71,21 @@ class DeclaredSettingsTest {
         set(THROTTLES, list);
 
         assertEquals(list, byName("orders").get(THROTTLES));
+    }
+
+    @Test
+    void aRestoreFinishesBesideBothTools() {
+        at.must(site, "topic", "create", "audit");
+        propagate();
+        assertEquals(Errors.NONE, ProducerLoad.tryOnce(site, "audit"));
+        at.must(site, "topic", "delete", "orders", "--yes");
+        at.must(site, "backup", "s3://backups/west", "--allow-unencrypted");
+        at.addDeclarativeTools();
+
+        at.must(site, "restore", "s3://backups/west", "--topics", "audit", "--as", "audit-old");
+
+        assertTrue(reached.keySet().containsAll(List.of("STRIMZI met a restore", "TERRAFORM met a restore")));
+        assertEquals(1, SiteReader.topic(site.admin, site.admin.topic("audit-old")).partitions.getFirst().end);
     }
 
     @Test

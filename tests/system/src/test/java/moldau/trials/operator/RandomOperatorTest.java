@@ -24,7 +24,7 @@ class RandomOperatorTest {
             "a promotion was refused", "a mirror was failed over", "a failback continued a topic",
             "a backup was pruned", "topics were restored", "a topic was undeleted",
             "a backup met an open transaction", "an application was moved", "STRIMZI met a fence",
-            "TERRAFORM met a promoted topic", "STRIMZI met a restore", "TERRAFORM met a restore");
+            "TERRAFORM met a promoted topic");
 
     @TempDir
     Path files;
