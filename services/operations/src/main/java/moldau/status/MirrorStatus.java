@@ -17,6 +17,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Response;
@@ -35,7 +36,6 @@ import moldau.wire.mirror.TopicMirror;
 /// @param steps none if the mirror has ended, or the broker that manages it has not reported them
 public record MirrorStatus(MirrorDefinition definition, List<String> topics, List<MirrorProgress> partitions,
         List<TopicPartition> unknown, List<MirrorReport.Note> notes, String registry, List<MirrorReport.Step> steps) {
-    private static final int TOPICS_AT_ONCE = 500;
     private static final int ANSWER_MS = 3_000;
 
     /// Returns the cluster-wide broker settings of all mirrors. A secret has an empty value.
@@ -62,13 +62,11 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     /// Returns one setting of each of the topics that has it.
     public static Map<String, String> topicSetting(Admin admin, List<MetadataResponse.Topic> topics, String key) {
         var found = new TreeMap<String, String>();
-        for (int from = 0; from < topics.size(); from += TOPICS_AT_ONCE) {
-            List<String> names = topics.subList(from, Math.min(topics.size(), from + TOPICS_AT_ONCE)).stream()
-                    .map(MetadataResponse.Topic::name).toList();
-            admin.configs(Admin.TOPIC, names, List.of(key)).forEach((topic, settings) -> settings.stream()
-                    .filter(each -> each.value() != null && !each.value().isEmpty())
-                    .forEach(each -> found.put(topic, each.value())));
-        }
+        List<String> names = topics.stream().map(MetadataResponse.Topic::name).toList();
+        var described = new BulkConfigs(admin.links()).describe(Admin.TOPIC, names, List.of(key)).await().accepted();
+        described.forEach((topic, settings) -> settings.stream()
+                .filter(each -> each.value() != null && !each.value().isEmpty())
+                .forEach(each -> found.put(topic, each.value())));
         return found;
     }
 

@@ -111,8 +111,13 @@ public final class StoredBatches {
     /// Gives the batches that hold the offsets in `[from, end)` one by one, and then null. Each batch is valid until
     /// the next is asked for.
     public Supplier<Batch> between(long from, long end) {
+        return between(from, end, ByteBuffer.allocate(0));
+    }
+
+    /// As above, for a caller that has already fetched from `from` on.
+    public Supplier<Batch> between(long from, long end, ByteBuffer fetched) {
         return new Supplier<>() {
-            private Batches batches = new Batches().over(ByteBuffer.allocate(0));
+            private Batches batches = new Batches().over(fetched);
             private long next = from;
 
             @Override

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LeaveZooKeeperRecipe {
     private static final String PAGE = "get-started/leave-zookeeper.md";
     private static final String KSQL = "_confluent-ksql-default__command_topic";
+    private static final String SET_BACK = "set-back";
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4");
     private static final int RECORDS = 50;
 
@@ -64,7 +65,7 @@ class LeaveZooKeeperRecipe {
 
     private void fill() throws Exception {
         try (Admin admin = old.admin()) {
-            admin.createTopics(Stream.of("orders", "invoices", "drafts", KSQL, "_confluent-metrics")
+            admin.createTopics(Stream.of("orders", "invoices", "drafts", KSQL, "_confluent-metrics", SET_BACK)
                     .map(each -> new NewTopic(each, 2, (short) 2)).toList()).all().get();
             for (int format = 0; format < 2; format++) {
                 for (String codec : CODECS) {
@@ -76,6 +77,7 @@ class LeaveZooKeeperRecipe {
             }
         }
         write(KSQL, "none");
+        write(SET_BACK, "none");
     }
 
     private void write(String topic, String codec) {
@@ -101,6 +103,7 @@ class LeaveZooKeeperRecipe {
             assertFalse(created.contains("bob%40corp"), created);
             page.repeat("verify");
             recreateWithFewerPartitions("drafts");
+            setBackToAnOldFormat();
             page.repeat("--dry-run");
         }
     }
@@ -111,6 +114,15 @@ class LeaveZooKeeperRecipe {
         write(topic, "none");
         moldau.moldau("topic", "delete", topic, "--yes").orFail();
         assertFalse(moldau.awaitStatus(topic + "-0 copying 0 " + RECORDS).contains(topic + "-1"));
+    }
+
+    /// The source then forgets the topic's leader epochs, and refuses every fetch that names one.
+    private void setBackToAnOldFormat() throws Exception {
+        String cluster = source.isAtLeast("2.8") ? "--bootstrap-server " + old.address()
+                : "--zookeeper " + source.zooKeeper;
+        source.shell("bin/kafka-configs.sh " + cluster + " --alter --entity-type topics --entity-name " + SET_BACK
+                + " --add-config message.format.version=0.10.2");
+        write(SET_BACK, "none");
     }
 
     private void move() throws Exception {
@@ -127,6 +139,7 @@ class LeaveZooKeeperRecipe {
             page.type("delete");
         }
         assertEquals(RECORDS, moldau.records(KSQL).size());
+        assertEquals(2 * RECORDS, moldau.records(SET_BACK).size());
         try (var producer = moldau.producer()) {
             long tomorrowMs = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
             producer.send(new ProducerRecord<>("orders", 0, tomorrowMs, "key", "of a wrong clock")).get();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.broker.mirror.LocalTopics;
 import moldau.client.Admin;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -15,8 +16,6 @@ import moldau.wire.mirror.TopicMirror;
 
 /// A snapshot of the target cluster's topics and their configs.
 final class ClusterTopics implements LocalTopics {
-    private static final int AT_ONCE = 500;
-
     private final Map<String, Outline> outlines = new TreeMap<>();
     private final Map<String, Map<String, String>> settings = new HashMap<>();
     private final Map<String, Map<String, String>> inEffect = new HashMap<>();
@@ -38,11 +37,9 @@ final class ClusterTopics implements LocalTopics {
 
     /// Returns all settings of these topics, without the topics that the cluster refuses to describe.
     static Map<String, List<DescribeConfigsResponse.Config>> describe(Admin admin, List<String> topics) {
-        var all = new TreeMap<String, List<DescribeConfigsResponse.Config>>();
-        for (int from = 0; from < topics.size(); from += AT_ONCE) {
-            all.putAll(admin.configs(Admin.TOPIC, topics.subList(from, Math.min(topics.size(), from + AT_ONCE))));
-        }
-        return all;
+        return new TreeMap<>(new BulkConfigs(admin.links()).describe(topics,
+                each -> new BulkConfigs.Resource(Admin.TOPIC, each), new BulkConfigs.Detail(null, false, false))
+                .await().accepted());
     }
 
     /// Lets a promoted topic count as the mirror's, so that it is compared by the rules for a mirrored one.

@@ -1,15 +1,18 @@
 package moldau.cli.mirror;
 
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.broker.mirror.ShareStarts;
 import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkShareOffsets;
 import moldau.state.share.ShareProgress;
 import moldau.state.share.ShareStateCopy;
 import moldau.wire.acl.AclOperation;
@@ -27,9 +30,37 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         checkListIsWhole();
         Map<String, ListGroupsResponse.Group> here = target.groups().list(List.of(), List.of()).stream()
                 .collect(Collectors.toMap(ListGroupsResponse.Group::groupId, each -> each));
-        for (ListGroupsResponse.Group each : source.groups().list(List.of(), List.of())) {
-            found.attempt("group " + each.groupId(), () -> compare(each, here.get(each.groupId()), topics));
-        }
+        var theirs = new ListedOffsets(source);
+        var readers = new ArrayList<ListGroupsResponse.Group>();
+        forEach(theirs.groups(), group -> {
+            if (!theirs.of(group, topics).isEmpty()) readers.add(group);
+        });
+        var ours = new ListedOffsets(target, readers);
+        var differing = new LinkedHashMap<ListGroupsResponse.Group, Map<TopicPartition, Long>>();
+        forEach(readers, group -> {
+            SortedMap<TopicPartition, Long> offsets = theirs.of(group, topics);
+            offsets.entrySet().removeAll(ours.of(group, topics).entrySet());
+            differing.put(group, offsets);
+        });
+        var ourStates = new BulkShareOffsets(target.links()).states(ours.ids(true)).await();
+        var theirStates = new BulkShareOffsets(source.links()).states(ours.ids(true)).await();
+        var ends = BothLogs.ends(source, differing.values().stream().flatMap(it -> it.keySet().stream()).toList());
+        forEach(differing.keySet(), group -> {
+            String id = group.groupId();
+            if (ListedOffsets.isShare(group)) {
+                compareFinished(id, theirs.of(group, topics).keySet(), theirStates.get(id), ourStates.get(id));
+            }
+            Map<TopicPartition, Long> present = ours.of(group, topics);
+            boolean hasMembers = here.containsKey(id) && hasMembers(here.get(id));
+            // A mirror commits no offset beyond the end of the log.
+            differing.get(group).forEach((partition, there) -> compare(id, partition,
+                    Math.min(there, ends.get(partition)), present.getOrDefault(partition, -1L), hasMembers));
+        });
+    }
+
+    /// A group that cannot be read is not compared, and does not hide the others.
+    private void forEach(Collection<ListGroupsResponse.Group> groups, Consumer<ListGroupsResponse.Group> comparison) {
+        for (var each : groups) found.attempt("group " + each.groupId(), () -> comparison.accept(each));
     }
 
     /// Reports if the source's group list may be incomplete. It silently omits groups that the user may not describe or
@@ -59,35 +90,10 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         return !Set.of("Empty", "Dead").contains(group.groupState());
     }
 
-    /// Returns the offsets that a group has for some topics.
-    static SortedMap<TopicPartition, Long> offsets(Admin admin, ListGroupsResponse.Group group, Set<String> topics) {
-        Map<TopicPartition, Groups.Committed> all = group.groupType().equalsIgnoreCase("share")
-                ? admin.groups().shares().starts(group.groupId()) : admin.groups().committed(group.groupId());
-        var offsets = new TreeMap<TopicPartition, Long>();
-        all.forEach((partition, it) -> {
-            if (topics.contains(partition.topic()) && it.offset() >= 0) offsets.put(partition, it.offset());
-        });
-        return offsets;
-    }
-
-    /// @param listed the target cluster's group of the same name; null if none is listed
-    private void compare(ListGroupsResponse.Group group, ListGroupsResponse.Group listed, Set<String> topics) {
-        SortedMap<TopicPartition, Long> theirs = offsets(source, group, topics);
-        if (theirs.isEmpty()) return;
-        if (group.groupType().equalsIgnoreCase("share")) compareFinished(group.groupId(), theirs.keySet());
-        Map<TopicPartition, Long> ours = offsets(target, group, topics);
-        theirs.entrySet().removeIf(each -> each.getValue().equals(ours.get(each.getKey())));
-        if (theirs.isEmpty()) return;
-        // A mirror commits no offset beyond the end of the log.
-        source.offsets(theirs.keySet(), Admin.LATEST).forEach((each, end) -> theirs.merge(each, end, Math::min));
-        boolean hasMembers = listed != null && hasMembers(listed);
-        theirs.forEach((partition, there) -> compare(
-                group.groupId(), partition, there, ours.getOrDefault(partition, -1L), hasMembers));
-    }
-
-    private void compareFinished(String group, Set<TopicPartition> partitions) {
-        var ours = target.groups().shares().states(group);
-        source.groups().shares().states(group).forEach((partition, there) -> {
+    private void compareFinished(String group, Set<TopicPartition> partitions,
+            Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> theirs,
+            Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> ours) {
+        theirs.forEach((partition, there) -> {
             if (!partitions.contains(partition)) return;
             if (there.state() == null) found.notes.notCopied(ShareStarts.withoutState(group));
             long repeated = ShareStateCopy.repeated(progress(there), progress(ours.get(partition)));

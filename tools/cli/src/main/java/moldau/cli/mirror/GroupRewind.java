@@ -12,6 +12,8 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
 import moldau.wire.message.ListGroupsResponse;
 
 /// Rewinds a target group's offsets to the truncation points of its partitions. Records from the source will reuse the
@@ -30,10 +32,11 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
         if (!GroupPlan.mayListAll(admin)) throw refused("listing all groups takes Describe on the cluster");
         if (GroupPlan.lacksCoordinator(admin)) throw refused("some groups have no coordinator");
         Set<String> topics = cuts.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        for (ListGroupsResponse.Group group : admin.groups().list(List.of(), List.of())) {
-            SortedMap<TopicPartition, Long> offsets = GroupPlan.offsets(admin, group, topics);
+        var listed = new ListedOffsets(admin);
+        for (ListGroupsResponse.Group group : listed.groups()) {
+            SortedMap<TopicPartition, Long> offsets = listed.of(group, topics);
             offsets.keySet().retainAll(cuts.keySet());
-            if (!isShare(group)) offsets.entrySet().removeIf(each -> each.getValue() <= cuts.get(each.getKey()));
+            if (!ListedOffsets.isShare(group)) offsets.keySet().removeIf(each -> offsets.get(each) <= cuts.get(each));
             if (offsets.isEmpty()) continue;
             if (GroupPlan.hasMembers(group)) {
                 throw refused("group " + Printable.escape(group.groupId()) + " may have read records that would be"
@@ -43,10 +46,6 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
             rewinds.add(new GroupRewind(group, offsets));
         }
         return rewinds;
-    }
-
-    private static boolean isShare(ListGroupsResponse.Group group) {
-        return group.groupType().equalsIgnoreCase("share");
     }
 
     private static Failure refused(String why) {
@@ -59,13 +58,13 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
                 + each.getKey() + " to " + each.getValue()).toList();
     }
 
-    void commit(Admin admin) {
-        if (!isShare(group)) {
-            admin.groups().commit(group.groupId(), offsets);
-            return;
-        }
-        for (Refused each : admin.groups().shares().alterOffsets(group.groupId(), offsets).values()) {
-            if (each != null) throw each;
+    /// Rewinds all groups at once, and throws the first failure.
+    static void commit(Admin admin, List<GroupRewind> rewinds) {
+        var byShare = rewinds.stream().collect(Collectors.partitioningBy(each -> ListedOffsets.isShare(each.group),
+                Collectors.toMap(each -> each.group.groupId(), GroupRewind::offsets)));
+        new BulkOffsets(admin.links()).commit(byShare.get(false)).await().all();
+        for (var errors : new BulkShareOffsets(admin.links()).alterOffsets(byShare.get(true)).await().all().values()) {
+            for (Refused each : errors.values()) if (each != null) throw each;
         }
     }
 }

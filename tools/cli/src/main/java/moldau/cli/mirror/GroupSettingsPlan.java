@@ -8,6 +8,7 @@ import moldau.broker.mirror.GroupSettingChanges;
 import moldau.broker.mirror.SourceSettings;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.ListConfigResourcesResponse;
@@ -30,9 +31,13 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
                 .filter(each -> local.mirrorOf(each) == null && !topics.contains(each)).collect(Collectors.toSet()));
         var request = GroupSettingChanges.describe(rules.groups(listed));
         if (request.resources().isEmpty()) return;
+        List<String> groups = request.resources().stream().map(each -> each.resourceName()).toList();
+        var here = new BulkConfigs(target.links()).describe(Admin.GROUP, groups, null).await();
         for (var each : source.links().askAny(request, DescribeConfigsResponse.class).results()) {
             Map<String, String> theirs = rules.theirs(each, mayDelay);
-            if (theirs != null) compare(rules, each.resourceName(), theirs, inUse.contains(each.resourceName()));
+            if (theirs == null) continue;
+            String group = each.resourceName();
+            compare(rules, group, theirs, GroupSettingChanges.own(here.get(group)), inUse.contains(group));
         }
     }
 
@@ -46,13 +51,13 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
     }
 
     private static Set<String> readers(Admin cluster, Set<String> topics) {
-        return cluster.groups().list(List.of(), List.of()).stream()
-                .filter(each -> !GroupPlan.offsets(cluster, each, topics).isEmpty())
+        var listed = new ListedOffsets(cluster);
+        return listed.groups().stream().filter(each -> !listed.of(each, topics).isEmpty())
                 .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet());
     }
 
-    private void compare(GroupSettingChanges rules, String group, Map<String, String> theirs, boolean isInUse) {
-        Map<String, String> ours = GroupSettingChanges.own(target.configs(Admin.GROUP, group, null));
+    private void compare(GroupSettingChanges rules, String group, Map<String, String> theirs,
+            Map<String, String> ours, boolean isInUse) {
         Map<String, String> changes = GroupSettingChanges.differences(theirs, ours, Set.of());
         // After a promotion, the target owns its settings, so only missing ones count as differences.
         if (mirror.phase().isOver()) changes.keySet().removeAll(ours.keySet());

@@ -10,6 +10,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
@@ -125,9 +126,9 @@ public final class MirrorCommand {
     /// Pauses the mirror and deletes its topics. A running mirror would create them again.
     private static void deleteTopics(Terminal terminal, Admin admin, MirrorDefinition mirror) {
         if (mirror.phase().copies()) MirrorStatus.move(admin, mirror, MirrorPhase.PAUSED);
-        for (String each : MirrorSwitch.awaitPause(admin, mirror.name()).topics()) {
-            admin.deleteTopic(each);
-            say(terminal, "deleted topic " + each);
-        }
+        var deleted = new BulkTopics(admin.links()).delete(MirrorSwitch.awaitPause(admin, mirror.name()).topics())
+                .retriedWhileThrottled().await();
+        for (String each : deleted.successes().keySet()) say(terminal, "deleted topic " + each);
+        deleted.all();
     }
 }

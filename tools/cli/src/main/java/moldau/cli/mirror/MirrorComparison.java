@@ -40,8 +40,18 @@ final class MirrorComparison {
             return records.stream().filter(each -> List.of(verdicts).contains(each.verdict())).toList();
         }
 
+        /// Whether there was no partition, or none of the source's records has arrived yet.
+        boolean hasComparedNothing() {
+            return records.isEmpty() || records.stream().anyMatch(Result::isUnbegun)
+                    && records.stream().allMatch(each -> each.offsets().equals(Result.NO_OFFSETS));
+        }
+
         String summary() {
             int others = records.size() - with(Verdict.EQUAL).size();
+            if (others == 0 && hasComparedNothing()) {
+                return "no records were compared, because "
+                        + (records.isEmpty() ? "the mirror has no topic" : "none has been copied yet");
+            }
             return others == 0 ? "both clusters agree in all " + records.size() + " partitions"
                     : others + " of " + records.size() + " partitions differ, or could not be compared";
         }

@@ -3,6 +3,7 @@ package moldau.cli.mirror;
 import static moldau.cli.mirror.MirrorCommand.say;
 
 import java.util.List;
+import java.util.TreeMap;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
@@ -10,10 +11,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
-import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkTransactions;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -64,9 +64,8 @@ final class MirrorFailover {
         for (TopicPartition each : status.unknown()) table.row(each, "?", "?", "?");
         table.print(terminal.out());
         say(terminal, "Whatever was written to the source after it was last heard is missing too.");
-        for (MirrorProgress each : status.partitions()) {
-            if (each.stableEnd() < each.end()) printOpen(terminal, admin, each);
-        }
+        MirrorListing.printSteps(terminal, status);
+        printOpen(terminal, admin, status);
         for (MirrorProgress each : status.stopped()) say(terminal, "stopped: " + each.name() + ": " + each.reason());
         // Print the mirror's problems too, because a topic that it failed to create has no row in the partition table.
         for (MirrorReport.Note each : status.notes()) {
@@ -74,17 +73,21 @@ final class MirrorFailover {
         }
     }
 
-    private static void printOpen(Terminal terminal, Admin admin, MirrorProgress partition) {
-        String fate = " is aborted in " + partition.name() + ". It may be committed in other partitions.";
-        try {
-            for (var each : admin.transactions().producers(
-                    new TopicPartition(partition.topic(), partition.partition()), TransactionStates.LEADER)) {
+    private static void printOpen(Terminal terminal, Admin admin, MirrorStatus status) {
+        var open = new TreeMap<TopicPartition, Long>();
+        for (MirrorProgress it : status.partitions()) {
+            if (it.stableEnd() < it.end()) open.put(new TopicPartition(it.topic(), it.partition()), it.stableEnd());
+        }
+        var producers = new BulkTransactions(admin.links()).producers(open.keySet(), TransactionStates.LEADER).await()
+                .successes();
+        open.forEach((partition, offset) -> {
+            String fate = " is aborted in " + partition + ". It may be committed in other partitions.";
+            if (!producers.containsKey(partition)) say(terminal, "torn: a transaction from offset " + offset + fate);
+            for (var each : producers.getOrDefault(partition, List.of())) {
                 if (each.currentTxnStartOffset() < 0) continue;
                 say(terminal, "torn: the transaction of producer " + each.producerId() + " from offset "
                         + each.currentTxnStartOffset() + fate);
             }
-        } catch (Refused | Unreachable _) {
-            say(terminal, "torn: a transaction from offset " + partition.stableEnd() + fate);
-        }
+        });
     }
 }

@@ -54,9 +54,12 @@ final class MirrorListing {
     }
 
     static void printSteps(Terminal terminal, MirrorStatus status) {
-        if (status.steps().isEmpty()) return;
-        MirrorCommand.say(terminal, "behind: " + status.steps().stream()
-                .map(each -> each.name() + ' ' + seconds(each.lagMs())).collect(Collectors.joining(", ")));
+        if (!status.steps().isEmpty()) MirrorCommand.say(terminal, behind(status));
+    }
+
+    static String behind(MirrorStatus status) {
+        return "behind: " + status.steps().stream().map(each -> each.name() + ' ' + seconds(each.lagMs()))
+                .collect(Collectors.joining(", "));
     }
 
     private static Table topics(MirrorStatus status) {

@@ -16,6 +16,7 @@ import moldau.broker.mirror.TopicChoice;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.RegistryError;
@@ -213,9 +214,12 @@ final class MirrorPlan {
 
     private void findHidden(List<String> listed) {
         var hidden = new HiddenTopics(mirror, choice, found.notes);
-        for (MetadataResponse.Broker each : source.links().metadata(List.of(), false).brokers()) {
+        List<Integer> brokers = source.links().metadata(List.of(), false).brokers().stream()
+                .map(MetadataResponse.Broker::nodeId).toList();
+        var directories = new BulkLogDirs(source.links()).describe(brokers).await();
+        for (int each : brokers) {
             try {
-                hidden.add(source.replicas().logDirs(each.nodeId()));
+                hidden.add(directories.get(each));
             } catch (Refused | Unreachable _) {
                 hidden.unanswered();
             }

@@ -140,13 +140,15 @@ final class MirrorPromote {
             comparison.topics(status).forEach(each -> changes.add("refuse the source's producers of " + each));
         }
         // The logs have grown during the comparison.
-        changes.addAll(ReleasePlan.of(admin, MirrorCommand.status(admin, name)));
+        MirrorStatus after = MirrorCommand.status(admin, name);
+        changes.addAll(ReleasePlan.of(admin, after));
         MirrorCommand.printDryRun(terminal, changes);
         print(outcome);
-        MirrorListing.printStopped(terminal, name, status.stopped());
+        MirrorListing.printStopped(terminal, name, after.stopped());
+        boolean isStuck = StuckPartitions.report(terminal, admin, after, _ -> true);
         boolean isKnown = outcome.with(Verdict.NOT_COMPARED, Verdict.DENIED).isEmpty() && !outcome.rest().hasUnknown();
-        boolean isHeldUp = !status.stopped().isEmpty() || outcome.rest().hasProblem();
-        return isKnown && agrees(outcome) && !isHeldUp ? Exit.OK : Exit.FAILED;
+        boolean isHeldUp = isStuck || !after.stopped().isEmpty() || outcome.rest().hasProblem();
+        return isKnown && !outcome.hasComparedNothing() && agrees(outcome) && !isHeldUp ? Exit.OK : Exit.FAILED;
     }
 
     private void refuseDifferences(MirrorDefinition mirror, MirrorComparison.Outcome outcome) {
@@ -208,7 +210,9 @@ final class MirrorPromote {
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, promoted + "some records could not be compared")
                     .hint("to compare again", "moldau mirror verify " + name);
         }
-        if (!outcome.with(Verdict.NOT_COMPARED, Verdict.DENIED).isEmpty()) requireLevelEnd(mirror);
+        boolean reliesOnBrokers = !outcome.with(Verdict.NOT_COMPARED, Verdict.DENIED).isEmpty()
+                || outcome.hasComparedNothing() && !mirror.hasEndedLevel();
+        if (reliesOnBrokers) requireLevelEnd(mirror);
     }
 
     private boolean agrees(MirrorComparison.Outcome outcome) {
@@ -220,7 +224,8 @@ final class MirrorPromote {
         for (var each : outcome.records()) {
             if (each.verdict() != Verdict.EQUAL) say(terminal, each.name() + ": " + each.text());
         }
-        say(terminal, outcome.summary() + (given.has(SKIP_RECORDS) ? ", by their ends only" : ""));
+        boolean isByEnds = given.has(SKIP_RECORDS) && !outcome.hasComparedNothing();
+        say(terminal, outcome.summary() + (isByEnds ? ", by their ends only" : ""));
         for (String each : outcome.rest().lines()) say(terminal, each);
     }
 }

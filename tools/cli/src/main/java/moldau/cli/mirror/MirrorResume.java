@@ -20,9 +20,8 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.status.MirrorStatus;
-import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
@@ -46,21 +45,22 @@ final class MirrorResume {
             MirrorStatus status = MirrorCommand.active(admin, name);
             List<GroupRewind> rewinds = GroupRewind.plan(admin, cuts(given, status));
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(terminal, given, status, rewinds);
+            var records = new FirstFetches(admin, cuts(given, status));
             var accepted = new TreeMap<String, List<String>>();
             for (MirrorProgress each : status.stopped()) {
                 if (skips(given, each)) say(terminal, "accepted for " + each.name() + ": " + each.reason());
-                else if (truncates(given, each)) save(terminal, given, admin, each);
+                else if (truncates(given, each)) save(terminal, given, records, each);
                 else continue;
                 accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
                         each.partition() + ":" + each.remedy());
             }
             // Rewind the groups first, because the truncation offsets can no longer be determined after the truncation.
-            for (GroupRewind each : rewinds) {
-                each.commit(admin);
-                each.changes().forEach(change -> say(terminal, change));
-            }
-            accepted.forEach((topic, remedies) -> admin.alterConfigs(Admin.TOPIC, topic,
+            GroupRewind.commit(admin, rewinds);
+            for (GroupRewind each : rewinds) each.changes().forEach(change -> say(terminal, change));
+            var changes = new TreeMap<String, List<Admin.ConfigOp>>();
+            accepted.forEach((topic, remedies) -> changes.put(topic,
                     List.of(new Admin.ConfigOp(TopicMirror.ACCEPTED, Admin.ConfigOp.SET, String.join(",", remedies)))));
+            new BulkConfigs(admin.links()).alter(Admin.TOPIC, changes, false).await().all();
             if (status.definition().phase() != MirrorPhase.RUNNING) {
                 MirrorStatus.move(admin, status.definition(), MirrorPhase.RUNNING);
             }
@@ -115,10 +115,10 @@ final class MirrorResume {
         return left.isEmpty() ? Exit.OK : Exit.FAILED;
     }
 
-    private static void save(Terminal terminal, Arguments given, Admin admin, MirrorProgress stopped) {
+    private static void save(Terminal terminal, Arguments given, FirstFetches records, MirrorProgress stopped) {
         long from = firstRemoved(stopped);
         try {
-            Path file = save(admin, stopped, from, Path.of(given.get("--truncate", "")));
+            Path file = save(records, stopped, from, Path.of(given.get("--truncate", "")));
             terminal.out().println("saved " + stopped.name() + " from offset " + from + " in " + file);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED,
@@ -127,13 +127,13 @@ final class MirrorResume {
     }
 
     /// Writes a log segment, which `kafka-dump-log.sh` reads. It never replaces what an earlier run has saved.
-    private static Path save(Admin admin, MirrorProgress stopped, long from, Path directory) throws IOException {
+    private static Path save(FirstFetches records, MirrorProgress stopped, long from, Path directory)
+            throws IOException {
         String segment = String.format(Locale.ROOT, "%020d.log", from);
         Path file = directory.resolve(stopped.name()).resolve(segment);
         for (int i = 2; Files.exists(file); i++) file = directory.resolve(stopped.name() + '.' + i).resolve(segment);
         Files.createDirectories(file.getParent());
-        var cursor = new StoredBatches(admin, new TopicPartition(stopped.topic(), stopped.partition()), Uuid.ZERO)
-                .between(from, stopped.end());
+        var cursor = records.between(new TopicPartition(stopped.topic(), stopped.partition()), from, stopped.end());
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             for (Batch batch = cursor.get(); batch != null; batch = cursor.get()) {
                 ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.size());

@@ -19,6 +19,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.status.MirrorStatus;
@@ -206,12 +207,11 @@ final class MirrorSetup {
 
     private static void requireDirectory(Admin target) {
         String key = BrokerSettings.MOLDAU_MIRRORS_CREDENTIALS_DIR.key();
-        for (var broker : target.describeCluster().brokers()) {
-            if (target.configs(Admin.BROKER, Integer.toString(broker.brokerId()), List.of(key)).stream()
-                    .anyMatch(each -> each.value() != null && !each.value().isEmpty())) {
-                continue;
-            }
-            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "broker " + broker.brokerId() + " has no " + key)
+        List<Integer> brokers = target.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+        var described = new BulkConfigs(target.links()).describe(Admin.BROKER, brokers, List.of(key)).await();
+        for (int broker : brokers) {
+            if (described.get(broker).stream().anyMatch(it -> it.value() != null && !it.value().isEmpty())) continue;
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "broker " + broker + " has no " + key)
                     .hint("on every broker", "set it to the directory of the file, and restart");
         }
     }

@@ -5,12 +5,13 @@ import static moldau.cli.mirror.MirrorCommand.say;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import moldau.base.Printable;
+import moldau.broker.mirror.MirrorNotes;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.Wait;
 import moldau.status.MirrorStatus;
@@ -65,7 +66,7 @@ final class MirrorSwitch {
                 throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the promotion was cancelled");
             }
             if (wait.isOver() && mirror.phase() != MirrorPhase.PROMOTED) giveUp(admin, now);
-            if (wait.elapsedMs() - reportedMs < REPORT_MS || obstacles(now).isEmpty()) continue;
+            if (wait.elapsedMs() - reportedMs < REPORT_MS || mirror.phase() == MirrorPhase.PROMOTED) continue;
             reportedMs = wait.elapsedMs();
             say(terminal, "waiting: " + obstacles(now));
         }
@@ -103,11 +104,27 @@ final class MirrorSwitch {
             }
             message = "the promotion timed out, and the mirror keeps running: ";
         }
-        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, message + Printable.escape(obstacles(status)))
+        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, message + MirrorCommand.printable(obstacles(status)))
                 .hint("details", "moldau mirror status " + status.definition().name());
     }
 
+    /// The brokers name what they wait for only after a round of requests, which a silent source makes long.
     private static String obstacles(MirrorStatus status) {
+        String named = namedByBrokers(status);
+        if (!named.isEmpty()) return named;
+        if (!status.unknown().isEmpty()) {
+            return "no leader has reported on "
+                    + MirrorNotes.some(status.unknown().stream().map(TopicPartition::toString).toList());
+        }
+        if (status.definition().phase().isOver()) {
+            return status.topics().isEmpty() ? "the controller has not ended the mirror yet"
+                    : "the brokers have not released " + MirrorNotes.some(status.topics());
+        }
+        return "the brokers have not finished their comparison with the source at " + status.definition().sourceText()
+                + (status.steps().isEmpty() ? "" : "; " + MirrorListing.behind(status));
+    }
+
+    private static String namedByBrokers(MirrorStatus status) {
         // Items that the mirror does not copy are listed first, because they need the operator's action.
         return status.notes().stream().filter(each -> each.kind() != MirrorReport.Kind.NOT_COPIED)
                 .filter(each -> !each.kind().isMissing() || !status.definition().acceptsLeftOut())

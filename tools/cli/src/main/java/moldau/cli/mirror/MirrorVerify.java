@@ -3,6 +3,7 @@ package moldau.cli.mirror;
 import static moldau.cli.mirror.MirrorCommand.say;
 
 import java.util.List;
+import java.util.function.Predicate;
 import moldau.cli.mirror.RecordComparison.Verdict;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -34,10 +35,12 @@ final class MirrorVerify {
                         ? comparison.only(status, given.all("--topic")) : comparison.everything(status);
                 int exit = print(terminal, outcome, given.has(MirrorPromote.ACCEPT_LEFT_OUT));
                 // What a stopped partition lacks looks like lag, but will never be copied.
-                List<MirrorProgress> stopped = status.stopped().stream()
-                        .filter(each -> !given.has("--topic") || given.all("--topic").contains(each.topic())).toList();
+                Predicate<String> isMeant = topic -> !given.has("--topic") || given.all("--topic").contains(topic);
+                MirrorStatus after = MirrorCommand.status(target, name);
+                List<MirrorProgress> stopped = after.stopped().stream().filter(it -> isMeant.test(it.topic())).toList();
                 MirrorListing.printStopped(terminal, name, stopped);
-                return stopped.isEmpty() ? exit : Exit.FAILED;
+                boolean isStuck = StuckPartitions.report(terminal, target, after, isMeant);
+                return stopped.isEmpty() && !isStuck ? exit : Exit.FAILED;
             }
         });
     }
@@ -55,7 +58,8 @@ final class MirrorVerify {
         if (!rest.changes().isEmpty()) {
             say(terminal, "not copied yet: " + rest.changes().size() + " changes, which promote --dry-run lists");
         }
-        boolean agrees = outcome.with(Verdict.EQUAL).size() == outcome.records().size();
+        boolean agrees = outcome.with(Verdict.EQUAL).size() == outcome.records().size()
+                && !outcome.hasComparedNothing();
         return agrees && (rest.isComplete() || acceptsLeftOut) ? Exit.OK : Exit.FAILED;
     }
 }

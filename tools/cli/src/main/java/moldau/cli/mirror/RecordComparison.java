@@ -6,19 +6,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import moldau.base.fault.Malformed;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.client.net.StoredBatches;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
-import moldau.wire.Uuid;
 import moldau.wire.message.MetadataResponse;
-import moldau.wire.message.OffsetForLeaderEpochRequest;
-import moldau.wire.message.OffsetForLeaderEpochResponse;
-import moldau.wire.message.Response;
 import moldau.wire.mirror.TopicMirror;
 
 /// Compares the records of both clusters offset by offset. Ranges that were found equal are not read again.
@@ -45,7 +42,16 @@ final class RecordComparison {
 
     /// @param name of a partition, or of a whole topic
     /// @param equal the number of records that were read and are equal
-    record Result(String name, String offsets, long equal, Verdict verdict, String text) {}
+    /// @param isUnbegun whether the source has records, of which none is here yet
+    record Result(String name, String offsets, long equal, Verdict verdict, String text, boolean isUnbegun) {
+        static final String NO_OFFSETS = "-";
+
+        static Result otherEnds(Object name, String text) {
+            return new Result(name.toString(), NO_OFFSETS, 0, Verdict.OTHER_ENDS, text, false);
+        }
+    }
+
+    private record Readers(FirstFetches source, FirstFetches target) {}
 
     /// @param readsRecords false to compare only where the logs end
     RecordComparison(Admin source, Admin target, boolean readsRecords) {
@@ -56,62 +62,87 @@ final class RecordComparison {
 
     /// @param skipped names of partitions that are not compared this time
     List<Result> compare(ClusterTopics local, Collection<String> topics, Set<String> skipped) {
-        var results = new ArrayList<Result>();
+        var results = new TreeMap<TopicPartition, Result>();
+        var shared = new ArrayList<TopicPartition>();
+        var described = new BulkTopics(source.links()).metadata(topics).await();
         for (String topic : topics) {
+            var whole = new TopicPartition(topic, 0);
             try {
-                MetadataResponse.Topic theirs = source.topic(topic);
-                String sourceId = local.setting(topic, TopicMirror.SOURCE_ID);
-                if (theirs == null || sourceId != null && !sourceId.isEmpty()
-                        && !sourceId.equals(theirs.topicId().toString())) {
-                    results.add(new Result(topic, "-", 0, Verdict.OTHER_ENDS, "the source has deleted the topic"));
-                    continue;
-                }
-                for (int i = 0; i < theirs.partitions().size(); i++) {
+                int count = partitionsAtSource(local, described.get(topic));
+                if (count == 0) results.put(whole, Result.otherEnds(topic, "the source has deleted the topic"));
+                for (int i = 0; i < count; i++) {
                     var each = new TopicPartition(topic, i);
-                    if (!skipped.contains(each.toString())) results.add(compareWithRetries(local, each));
+                    if (skipped.contains(each.toString())) continue;
+                    if (i < local.outline(topic).partitions()) shared.add(each);
+                    else results.put(each, Result.otherEnds(each, "only the source has the partition"));
                 }
             } catch (Refused | Unreachable e) {
-                results.add(notCompared(topic, e));
+                results.put(whole, notCompared(topic, e));
             }
         }
-        return results;
+        results.putAll(compare(local, shared, 1));
+        return List.copyOf(results.values());
+    }
+
+    /// @return 0 if the source no longer has the topic that was copied
+    private static int partitionsAtSource(ClusterTopics local, MetadataResponse.Topic theirs) {
+        if (theirs.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) return 0;
+        Refused.check(theirs.errorCode(), "topic " + theirs.name(), null);
+        String id = local.setting(theirs.name(), TopicMirror.SOURCE_ID);
+        return id == null || id.isEmpty() || id.equals(theirs.topicId().toString()) ? theirs.partitions().size() : 0;
     }
 
     private static Result notCompared(Object name, RuntimeException why) {
         boolean isDenied = why instanceof Refused it && it.code() == Errors.TOPIC_AUTHORIZATION_FAILED;
         return new Result(name.toString(), "?", 0, isDenied ? Verdict.DENIED : Verdict.NOT_COMPARED,
-                "not compared: " + why.getMessage());
+                "not compared: " + why.getMessage(), false);
     }
 
-    private Result compareWithRetries(ClusterTopics local, TopicPartition partition) {
-        if (partition.partition() >= local.outline(partition.topic()).partitions()) {
-            return new Result(partition.toString(), "-", 0, Verdict.OTHER_ENDS, "only the source has the partition");
+    private Map<TopicPartition, Result> compare(ClusterTopics local, List<TopicPartition> partitions, int attempt) {
+        var results = new HashMap<TopicPartition, Result>();
+        var bounds = new BothLogs(source, target, local, partitions);
+        var unread = new HashMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) {
+            BothLogs.Range range = bounds.ranges().get(each);
+            if (range == null) results.put(each, notCompared(each, bounds.failure(each)));
+            else if (from(local, each, range) < range.commonEnd()) unread.put(each, from(local, each, range));
         }
-        for (int attempt = 1; ; attempt++) {
+        var readers = new Readers(new FirstFetches(source, unread), new FirstFetches(target, unread));
+        bounds.ranges().forEach((partition, range) -> {
             try {
-                return compare(local, partition);
+                results.put(partition, compare(local, partition, range, readers));
             } catch (Refused | Unreachable | Malformed e) {
                 // Retention has deleted what was about to be read, or a promotion has just changed the leader epoch.
                 boolean mayPass = e instanceof Refused it
                         && (it.code() == Errors.OFFSET_OUT_OF_RANGE || Errors.retriable(it.code()));
-                if (!mayPass || attempt == ATTEMPTS) return notCompared(partition, e);
+                results.put(partition, notCompared(partition, e));
+                if (!mayPass || attempt == ATTEMPTS) return;
                 Wait.on(target.links()).pause();
+                results.putAll(compare(local, List.of(partition), attempt + 1));
             }
-        }
+        });
+        return results;
     }
 
-    private Result compare(ClusterTopics local, TopicPartition partition) {
+    private static Copy copy(ClusterTopics local, TopicPartition partition) {
+        return new Copy(local.outline(partition.topic()).id(), partition.partition());
+    }
+
+    /// Returns the first offset that is read.
+    private long from(ClusterTopics local, TopicPartition partition, BothLogs.Range range) {
+        return readsRecords ? Math.max(range.start(), equalUpTo.getOrDefault(copy(local, partition), 0L))
+                : range.commonEnd();
+    }
+
+    private Result compare(ClusterTopics local, TopicPartition partition, BothLogs.Range range, Readers readers) {
         String promotedAt = local.setting(partition.topic(), TopicMirror.PROMOTED_AT);
-        var copy = new Copy(local.outline(partition.topic()).id(), partition.partition());
-        long ourEnd = promotedAt == null ? offset(target, partition, Admin.LATEST)
-                : copiedEnd(partition, TopicMirror.firstOwnEpoch(promotedAt));
-        long theirEnd = offset(source, partition, Admin.LATEST);
-        long end = Math.min(ourEnd, theirEnd);
-        long start = Math.max(offset(target, partition, Admin.EARLIEST), offset(source, partition, Admin.EARLIEST));
-        long from = readsRecords ? Math.max(start, equalUpTo.getOrDefault(copy, start)) : end;
-        var compared = BatchComparison.of(new StoredBatches(source, partition, Uuid.ZERO).between(from, end),
-                new StoredBatches(target, partition, Uuid.ZERO).between(from, end),
-                local.isCompacted(partition.topic()));
+        long start = range.start();
+        long ourEnd = range.ourEnd();
+        long theirEnd = range.theirEnd();
+        long end = range.commonEnd();
+        long from = from(local, partition, range);
+        var compared = BatchComparison.of(readers.source.between(partition, from, end),
+                readers.target.between(partition, from, end), local.isCompacted(partition.topic()));
         Verdict verdict = Verdict.OTHER_RECORDS;
         String text;
         if (!compared.difference().isEmpty()) {
@@ -122,38 +153,17 @@ final class RecordComparison {
         } else if (theirEnd > ourEnd && (promotedAt != null || start > ourEnd)) {
             verdict = Verdict.OTHER_ENDS;
             text = "offsets " + ourEnd + " to " + (theirEnd - 1) + " of the source were not copied";
-        } else if (compared.undeleted() >= 0 && offset(source, partition, Admin.LATEST) == ourEnd) {
+        } else if (compared.undeleted() >= 0 && theirEnd == ourEnd
+                && BothLogs.ends(source, List.of(partition)).get(partition) == ourEnd) {
             // This is certain only without lag. Otherwise a newer record for the key may just not be copied yet.
             text = "the key at offset " + compared.undeleted() + " is deleted at the source, but not here";
         } else {
             verdict = Verdict.EQUAL;
             text = "equal" + (compared.oneSided() == 0 ? "" : ", " + compared.oneSided() + " compacted on one side")
                     + (theirEnd > ourEnd ? ", " + (theirEnd - ourEnd) + " not copied yet" : "");
-            if (compared.undeleted() < 0) equalUpTo.put(copy, end);
+            if (compared.undeleted() < 0) equalUpTo.put(copy(local, partition), end);
         }
-        return new Result(
-                partition.toString(), start < end ? start + "-" + (end - 1) : "-", compared.equal(), verdict, text);
-    }
-
-    private static long offset(Admin admin, TopicPartition partition, long which) {
-        return admin.offsets(List.of(partition), which).get(partition);
-    }
-
-    /// Returns where the source's records end in a promoted partition.
-    ///
-    /// @param ownEpoch the first leader epoch of the records that were written here
-    private long copiedEnd(TopicPartition partition, int ownEpoch) {
-        var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
-                new OffsetForLeaderEpochRequest.Topic(partition.topic(), List.of(
-                        new OffsetForLeaderEpochRequest.Partition(partition.partition(), -1, ownEpoch - 1)))));
-        MetadataResponse.Topic topic = target.topic(partition.topic());
-        int leader = topic == null ? -1 : topic.partitions().stream()
-                .filter(each -> each.partitionIndex() == partition.partition())
-                .mapToInt(MetadataResponse.Partition::leaderId).findFirst().orElse(-1);
-        if (leader < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, partition.toString(), null);
-        Response answer = target.links().await(target.links().ask(target.links().broker(leader), request));
-        var row = ((OffsetForLeaderEpochResponse) answer).topics().getFirst().partitions().getFirst();
-        Refused.check(row.errorCode(), partition.toString(), null);
-        return Math.max(0, row.endOffset());
+        return new Result(partition.toString(), start < end ? start + "-" + (end - 1) : Result.NO_OFFSETS,
+                compared.equal(), verdict, text, start >= end && theirEnd > ourEnd);
     }
 }

@@ -21,8 +21,9 @@ final class ReleasePlan {
         var logs = new HashMap<TopicPartition, MirrorProgress>();
         for (var each : status.partitions()) logs.put(new TopicPartition(each.topic(), each.partition()), each);
         Set<String> topics = Set.copyOf(status.topics());
-        for (ListGroupsResponse.Group group : admin.groups().list(List.of(), List.of())) {
-            GroupPlan.offsets(admin, group, topics).forEach((partition, offset) -> {
+        var listed = new ListedOffsets(admin);
+        for (ListGroupsResponse.Group group : listed.groups()) {
+            listed.of(group, topics).forEach((partition, offset) -> {
                 MirrorProgress log = logs.get(partition);
                 long within = log == null ? offset : Math.clamp(offset, log.start(), log.end());
                 if (within == offset) return;

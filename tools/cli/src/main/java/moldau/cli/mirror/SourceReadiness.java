@@ -6,12 +6,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.client.net.StoredBatches;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
-import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.batch.Batch;
 
@@ -56,7 +55,7 @@ record SourceReadiness(Admin source, PlanFindings found) {
         if (open.isEmpty()) return;
         Wait.on(source.links()).pause(TRANSACTIONS_MS);
         open.entrySet().retainAll(stableEnds(open.keySet()).entrySet());
-        open.forEach(this::report);
+        report(open);
     }
 
     private Map<TopicPartition, Long> stableEnds(Collection<TopicPartition> partitions) {
@@ -66,23 +65,31 @@ record SourceReadiness(Admin source, PlanFindings found) {
         return ends;
     }
 
-    private void report(TopicPartition partition, long offset) {
-        Batch first = new StoredBatches(source, partition, Uuid.ZERO).between(offset, offset + 1).get();
-        String text = partition + " has a transaction open at " + offset;
+    /// @param open where the oldest open transaction of each partition begins
+    private void report(Map<TopicPartition, Long> open) {
         long sinceMs = source.links().wallMs() - HANGING_MS;
-        if (first != null && first.isTransactional() && first.maxTimestamp() < sinceMs
-                && !followsWriteSince(partition, offset, sinceMs)) {
-            found.notes.problem(text + ", with records of " + Instant.ofEpochMilli(first.maxTimestamp())
-                    + ". If it hangs, abort it at the source with kafka-transactions.sh");
-        } else {
-            found.notes.waiting(text + ", which must end before a promotion");
-        }
+        var records = new FirstFetches(source, open);
+        var old = new TreeMap<TopicPartition, Instant>();
+        open.forEach((partition, offset) -> {
+            Batch first = records.between(partition, offset, offset + 1).get();
+            boolean isOld = first != null && first.isTransactional() && first.maxTimestamp() < sinceMs;
+            if (isOld) old.put(partition, Instant.ofEpochMilli(first.maxTimestamp()));
+        });
+        var recent = source.offsets(old.keySet().stream().collect(Collectors.toMap(each -> each, _ -> sinceMs)));
+        open.forEach((partition, offset) -> {
+            String text = partition + " has a transaction open at " + offset;
+            if (old.containsKey(partition) && !follows(offset, recent.get(partition))) {
+                found.notes.problem(text + ", with records of " + old.get(partition)
+                        + ". If it hangs, abort it at the source with kafka-transactions.sh");
+            } else {
+                found.notes.waiting(text + ", which must end before a promotion");
+            }
+        });
     }
 
     /// Streams and Flink give their records the time of the event, which may be long ago. The markers of their earlier
     /// transactions have the broker's time, and show that this one is young.
-    private boolean followsWriteSince(TopicPartition partition, long offset, long sinceMs) {
-        Admin.Position recent = source.offsets(Map.of(partition, sinceMs)).get(partition);
+    private boolean follows(long offset, Admin.Position recent) {
         boolean isOfWrongClock = recent.timestampMs() > source.links().wallMs() + HANGING_MS;
         return recent.offset() >= 0 && recent.offset() < offset && !isOfWrongClock;
     }
