@@ -41,7 +41,7 @@ record ClusterOptions(List<ClusterLoad> loads, List<String> brokers, int seconds
                 number(given, "--backlog", brokers.isEmpty() ? 1000 : 0, BACKLOG_MEGABYTES_MAX) * 1_000_000L);
     }
 
-    private static int number(Arguments given, String option, int otherwise, int max) {
+    static int number(Arguments given, String option, int otherwise, int max) {
         if (!given.has(option)) return otherwise;
         String text = given.get(option, "");
         if (!text.matches("[1-9]\\d{0,8}") || Integer.parseInt(text) > max) {

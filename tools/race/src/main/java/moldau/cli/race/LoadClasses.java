@@ -22,7 +22,7 @@ final class LoadClasses {
 
     private static final List<String> SOURCES = List.of(KAFKA_MAIN, "Load", "LoadRunner", "LoadSetup", "Producing",
             "Consuming", "PingPong", "Transacting", "ManyPartitions", "Queueing", "Streaming", "EndToEnd",
-            "Outage", "Waits", "GroupMember");
+            "Outage", "Waits", "GroupMember", "WideFailover", "WideRolls");
 
     private LoadClasses() {}
 

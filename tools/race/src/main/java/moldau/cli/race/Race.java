@@ -44,14 +44,16 @@ final class Race {
     private final String ourLoads;
     private final String theirLoads;
 
-    Race(RaceFolder folder, PeerJars peers, Size size, RaceResults results) throws IOException, InterruptedException {
+    /// @param peerSettings lines of settings for Apache Kafka's single node
+    Race(RaceFolder folder, PeerJars peers, List<String> peerSettings, Size size, RaceResults results)
+            throws IOException, InterruptedException {
         this.folder = folder;
         this.peers = peers;
         this.size = size;
         this.results = results;
         keys = RaceKeys.made(folder);
         ours = RacedNode.moldau(folder, keys);
-        theirs = RacedNode.apache(folder, keys, peers);
+        theirs = RacedNode.apache(folder, keys, peers, peerSettings);
         ourLoads = LoadClasses.forMoldau(folder, peers);
         theirLoads = LoadClasses.forApache(folder, peers);
     }
@@ -100,6 +102,20 @@ final class Race {
             } catch (IOException e) {
                 results.fail(each.id, e.getMessage());
             }
+        }
+    }
+
+    /// Runs one of the benchmarks with thousands of partitions, after ending the nodes of earlier benchmarks.
+    void runWide(String id, FailoverRace.Options options) throws InterruptedException {
+        ours.kill();
+        theirs.kill();
+        try {
+            List<RaceLine> lines = id.equals(RollRace.ID)
+                    ? new RollRace(folder, size.rounds(), options, theirLoads).run(ours, theirs)
+                    : new TruncationRace(folder, size.rounds(), options, theirLoads).run(NodeSoftware.apache(peers));
+            lines.forEach(results::add);
+        } catch (IOException e) {
+            results.fail(id, e.getMessage());
         }
     }
 

@@ -21,6 +21,8 @@ public final class RaceCommand {
 
     private static final String NODE_LINES = "node";
     private static final long DISK_BYTES_MIN = 6L << 30;
+    private static final List<String> WIDE_IDS = List.of(TruncationRace.ID, RollRace.ID);
+    private static final int ROUNDS_MAX = 100;
 
     private RaceCommand() {}
 
@@ -31,7 +33,8 @@ public final class RaceCommand {
             throw given.grammar().misused("'" + given.words().getFirst() + "' is not an option");
         }
         checkLines(given);
-        FailoverRace.Options failover = failoverOptions(given);
+        checkPeerSettings(given);
+        FailoverRace.Options failover = failoverOptions(given, "6");
         ClusterOptions cluster = ClusterOptions.of(given);
         if (given.has("--brokers") && (given.has("--kafka") || hasOtherLoads(given))) {
             throw given.grammar().misused("--brokers runs only the cluster benchmarks, and needs no --kafka");
@@ -51,12 +54,15 @@ public final class RaceCommand {
         Grammar grammar = new Grammar("moldau race [--quick] [--only LINE]")
                 .flag("--quick", "run fewer and shorter rounds")
                 .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
-                        + " client or streams-join; can be repeated. The cluster, failover and librdkafka benchmarks"
-                        + " run only when named")
-                .value("--partitions", "count", "failover: the partitions on each broker (default: 6)")
+                        + " client or streams-join; can be repeated. The cluster, failover, wide and librdkafka"
+                        + " benchmarks run only when named")
+                .value("--rounds", "count", "the number of measured rounds (default: 5, or 3 with --quick)")
+                .value("--peer-setting", "key=value", "a setting for Apache Kafka where it runs as a single node; can"
+                        + " be repeated")
+                .value("--partitions", "count", "failover and wide: the partitions on each broker (default: 6 and 3000)")
                 .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
                         + " address; give three")
-                .flag("--without-peer", "failover: measure only Moldau's nodes");
+                .flag("--without-peer", "failover and wide: measure only Moldau's nodes");
         return ClusterOptions.declare(grammar)
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
                         + PeerJars.KAFKA_VERSION)
@@ -81,7 +87,7 @@ public final class RaceCommand {
 
     private static Stream<String> otherIds() {
         return Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Benchmark.ALL.stream().map(Benchmark::id),
-                Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each);
+                Stream.of(NodeFault.values()).map(each -> each.id), WIDE_IDS.stream()).flatMap(each -> each);
     }
 
     /// Returns the failover benchmarks that `--only` selects. They are opt-in, because they take longer than all others
@@ -90,17 +96,21 @@ public final class RaceCommand {
         return Stream.of(NodeFault.values()).filter(each -> given.has("--only") && isWanted(given, each.id)).toList();
     }
 
-    private static boolean isOnlyFailover(Arguments given) {
-        return given.has("--only") && given.all("--only").stream().allMatch(each -> each.startsWith("failover"));
+    private static List<String> wideIds(Arguments given) {
+        return WIDE_IDS.stream().filter(each -> given.has("--only") && isWanted(given, each)).toList();
     }
 
-    private static FailoverRace.Options failoverOptions(Arguments given) {
+    private static boolean isOnlyFaults(Arguments given) {
+        return given.has("--only") && given.all("--only").stream().allMatch(each -> each.matches("(failover|wide).*"));
+    }
+
+    private static FailoverRace.Options failoverOptions(Arguments given, String usualPartitions) {
         for (String each : List.of("--partitions", "--namespace", "--without-peer")) {
-            if (given.has(each) && faults(given).isEmpty()) {
-                throw given.grammar().misused(each + " needs --only failover");
+            if (given.has(each) && faults(given).isEmpty() && wideIds(given).isEmpty()) {
+                throw given.grammar().misused(each + " needs --only failover or --only wide");
             }
         }
-        String partitions = given.get("--partitions", "6");
+        String partitions = given.get("--partitions", usualPartitions);
         if (!partitions.matches("\\d{1,5}") || Integer.parseInt(partitions) < RacedCluster.NODES) {
             throw given.grammar().misused("--partitions takes a number from 3 to 99999, not '" + partitions + "'");
         }
@@ -112,6 +122,19 @@ public final class RaceCommand {
         }
         if (hosts.isEmpty()) hosts = Collections.nCopies(RacedCluster.NODES, NodeHost.THIS);
         return new FailoverRace.Options(hosts, Integer.parseInt(partitions), !given.has("--without-peer"));
+    }
+
+    private static Race.Size size(Arguments given) {
+        Race.Size usual = given.has("--quick") ? Race.Size.QUICK : Race.Size.FULL;
+        int rounds = ClusterOptions.number(given, "--rounds", usual.rounds(), ROUNDS_MAX);
+        return new Race.Size(usual.warmUps(), rounds, usual.scale());
+    }
+
+    private static void checkPeerSettings(Arguments given) {
+        for (String each : given.all("--peer-setting")) {
+            if (each.indexOf('=') > 0) continue;
+            throw given.grammar().misused("--peer-setting takes key=value, not '" + each + "'");
+        }
     }
 
     private static void checkLines(Arguments given) {
@@ -137,7 +160,7 @@ public final class RaceCommand {
 
     private static int race(Terminal terminal, Arguments given, FailoverRace.Options failover, ClusterOptions cluster)
             throws IOException, InterruptedException {
-        Race.Size size = given.has("--quick") ? Race.Size.QUICK : Race.Size.FULL;
+        Race.Size size = size(given);
         PeerJars installed = given.has("--kafka") ? PeerJars.in(Path.of(given.get("--kafka", ""))) : null;
         Path out = Files.createDirectories(Path.of(given.get("--out", "moldau-race")));
         checkDisk(out, Math.max(hasOtherLoads(given) ? (long) (DISK_BYTES_MIN * size.scale()) : 0,
@@ -153,13 +176,14 @@ public final class RaceCommand {
                     + " other system's.");
             try (var folder = new RaceFolder(out)) {
                 PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
-                method.addAll(isOnlyFailover(given) && given.has("--without-peer")
+                method.addAll(isOnlyFaults(given) && given.has("--without-peer")
                         ? RaceMethod.withoutPeer(given) : RaceMethod.besideApache(given, peers));
                 // The clusters come first, because the other benchmarks leave their nodes running.
                 if (cluster.startsClusters()) ClusterRace.besideApache(folder, peers, size, cluster, results).run();
                 if (hasOtherLoads(given)) {
-                    method.addAll(isOnlyFailover(given) ? RaceMethod.ofFaults(size) : RaceMethod.ofHeats(size));
-                    method.addAll(runOthers(given, new Race(folder, peers, size, results), failover));
+                    method.addAll(isOnlyFaults(given) ? RaceMethod.ofFaults(size) : RaceMethod.ofHeats(size));
+                    var race = new Race(folder, peers, given.all("--peer-setting"), size, results);
+                    method.addAll(runOthers(given, race, failover));
                 }
             }
         }
@@ -177,6 +201,7 @@ public final class RaceCommand {
         race.run(heats(given), isWanted(given, NODE_LINES), isWanted(given, MirrorRace.ID));
         if (isWanted(given, HttpRace.ID)) race.runHttp();
         race.runFailover(faults(given), failover);
+        for (String each : wideIds(given)) race.runWide(each, failoverOptions(given, "3000"));
         var method = new ArrayList<String>();
         if (!faults(given).isEmpty()) method.add(RaceMethod.FAILOVER);
         if (heats(given).stream().anyMatch(each -> each.rival() == Benchmark.Rival.LIBRDKAFKA)) {

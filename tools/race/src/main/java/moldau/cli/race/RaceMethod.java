@@ -19,7 +19,8 @@ final class RaceMethod {
         return List.of(
                 writtenBy(given) + Version.text() + " beside Apache Kafka " + peers.version()
                         + ", both with their default settings,",
-                "except that Moldau's broker lines name their number of event loops.",
+                "except that Moldau's broker lines name their number of event loops"
+                        + (given.has("--peer-setting") ? ", and that Apache's single node has those above." : "."),
                 sharedMachine(),
                 "A ratio is Moldau's figure divided by the other system's, so lower is better unless the unit says"
                         + " otherwise.");
@@ -77,7 +78,8 @@ final class RaceMethod {
         var command = new ArrayList<>(List.of("moldau race"));
         if (given.has("--quick")) command.add("--quick");
         if (given.has("--without-peer")) command.add("--without-peer");
-        for (String option : List.of("--only", "--partitions", "--namespace", "--brokers", "--seconds", "--backlog")) {
+        for (String option : List.of("--only", "--rounds", "--peer-setting", "--partitions", "--namespace", "--brokers",
+                "--seconds", "--backlog")) {
             given.all(option).forEach(each -> command.add(option + " " + each));
         }
         return "Written by `" + String.join(" ", command) + "`: ";

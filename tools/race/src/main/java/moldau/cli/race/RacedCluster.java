@@ -78,13 +78,27 @@ final class RacedCluster implements AutoCloseable {
             Process old = processes.get(each.id - 1);
             old.destroy();
             if (!old.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) throw folder.failed(name(each), "did not stop");
-            processes.set(each.id - 1, launch(each));
-            // Query the restarted node itself, because the others may not have noticed yet that it was down.
-            try (Admin admin = Admin.open(Map.of("bootstrap.servers", each.at(each.port)))) {
-                await("take node " + each.id + " back", () -> admin.describeCluster().brokers().size() == NODES);
-            }
-            awaitInSync();
+            startAgain(each);
         }
+        electPreferred();
+    }
+
+    /// Starts the node that was killed, if any, and returns when every partition has its preferred leader again.
+    void restartKilled() throws IOException, InterruptedException {
+        for (Node each : nodes) if (!processes.get(each.id - 1).isAlive()) startAgain(each);
+        electPreferred();
+    }
+
+    private void startAgain(Node node) throws IOException, InterruptedException {
+        processes.set(node.id - 1, launch(node));
+        // Query the restarted node itself, because the others may not have noticed yet that it was down.
+        try (Admin admin = Admin.open(Map.of("bootstrap.servers", node.at(node.port)))) {
+            await("take node " + node.id + " back", () -> admin.describeCluster().brokers().size() == NODES);
+        }
+        awaitInSync();
+    }
+
+    private void electPreferred() throws IOException, InterruptedException {
         try (Admin admin = admin()) {
             await("elect the preferred leaders", () -> {
                 admin.replicas().elect(null, false);

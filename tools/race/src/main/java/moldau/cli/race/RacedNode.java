@@ -75,15 +75,15 @@ final class RacedNode {
         return new RacedNode(folder, name, NodeSoftware.moldau(), keys, more);
     }
 
-    static RacedNode apache(RaceFolder folder, RaceKeys keys, PeerJars peers) throws IOException {
-        return new RacedNode(folder, "kafka", NodeSoftware.apache(peers), keys);
+    static RacedNode apache(RaceFolder folder, RaceKeys keys, PeerJars peers, List<String> more) throws IOException {
+        return new RacedNode(folder, "kafka", NodeSoftware.apache(peers), keys, more.toArray(String[]::new));
     }
 
     /// Starts the node, and leaves it running.
     ///
     /// @param isNew whether it starts with an empty directory, which it first formats
     double secondsToFirstRecord(boolean isNew) throws IOException, InterruptedException {
-        if (isNew) RaceFolder.delete(settings.resolveSibling("data"));
+        if (isNew) RaceFolder.delete(dataFolder());
         long beganNanos = System.nanoTime();
         if (isNew) software.format(folder, name, settings, "--standalone");
         process = software.start(folder, name, settings, List.of());
@@ -121,9 +121,18 @@ final class RacedNode {
         process.waitFor();
     }
 
+    /// Ends the node without flushing its logs, if it runs.
+    void kill() {
+        if (process != null) RaceFolder.kill(process);
+    }
+
+    Path dataFolder() {
+        return settings.resolveSibling("data");
+    }
+
     /// Returns when what the node has written to its files is on the disk.
     void flush() throws IOException {
-        Files.walkFileTree(settings.resolveSibling("data"), new SimpleFileVisitor<>() {
+        Files.walkFileTree(dataFolder(), new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 try (FileChannel channel = FileChannel.open(file)) {

@@ -14,6 +14,8 @@ final class KafkaLoads {
             case "latency" -> new EndToEnd(setup);
             case "outage" -> new Outage(setup);
             case "member" -> new GroupMember(setup);
+            case "wide-failover" -> new WideFailover(setup);
+            case "wide-rolls" -> new WideRolls(setup);
             default -> throw new IllegalArgumentException("There is no load " + kind);
         });
     }
