@@ -3,6 +3,7 @@ package moldau.streams.engine.run;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Shrinks an oversized initial heap with one full GC. By default G1 starts with 1/64 of the machine's memory, fills
@@ -19,11 +20,18 @@ final class InitialHeap {
 
     /// Shrinks the heap at most once per process, and only if the user has not set an initial heap size.
     static void giveBack() {
-        if (IS_DONE.getAndSet(true)) return;
-        Runtime heap = Runtime.getRuntime();
-        boolean isWorthIt = heap.totalMemory() - heap.freeMemory() <= USED_BYTES_MAX
-                && heap.freeMemory() >= SPARE_BYTES_MIN;
-        if (isWorthIt && isOfG1sChoice()) System.gc();
+        if (IS_DONE.getAndSet(true) || !isOfG1sChoice()) return;
+        long keptBytes = keptBytes();
+        long spareBytes = Runtime.getRuntime().totalMemory() - keptBytes;
+        if (keptBytes <= USED_BYTES_MAX && spareBytes >= SPARE_BYTES_MIN) System.gc();
+    }
+
+    /// Returns what the collections so far have kept. Eden is left out, because it is mostly garbage, which costs a
+    /// collection nothing.
+    private static long keptBytes() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(each -> each.getType() == MemoryType.HEAP && !each.getName().contains("Eden"))
+                .mapToLong(each -> each.getUsage().getUsed()).sum();
     }
 
     private static boolean isOfG1sChoice() {
