@@ -11,9 +11,15 @@ public final class SpareArrays {
     private static final int KEPT_BYTES_MAX = 32 << 20;
     /// After this many small responses in a row the consumer has caught up, and the pool is emptied.
     private static final int SMALL_ANSWERS_MAX = 32;
+    private static final int SLACK_DIVISOR = 8;
 
     private final ArrayDeque<byte[]> spare = new ArrayDeque<>();
     private int smallAnswers;
+
+    /// Returns the size of the largest response whose new array takes at most `heapBytes`.
+    public static long fitting(long heapBytes) {
+        return heapBytes / (SLACK_DIVISOR + 1) * SLACK_DIVISOR;
+    }
 
     /// @return an array of at least so many bytes, its content undefined
     public synchronized byte[] take(int bytes) {
@@ -31,7 +37,7 @@ public final class SpareArrays {
         // The new array takes the place of one that does not fit, so that the pool adds nothing to the peak.
         spare.pollFirst();
         // The extra room lets the array be reused for a slightly larger response.
-        return new byte[bytes + bytes / 8];
+        return new byte[bytes + bytes / SLACK_DIVISOR];
     }
 
     /// Returns an array to the pool. The caller must not read it afterwards.

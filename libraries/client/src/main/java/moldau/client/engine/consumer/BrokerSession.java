@@ -13,8 +13,13 @@ final class BrokerSession {
     final FetchSession<WantedOffset> session = new FetchSession<>();
     /// The partitions that the next request fetches exactly as the last one did. [ActivePartitions] keeps this set.
     final Set<WantedOffset> quiet = new LinkedHashSet<>();
+    final BrokerDistance distance;
     private List<WantedOffset> wanted = List.of();
     private boolean hasTopicIds;
+
+    BrokerSession(int requestTimeoutMs) {
+        distance = new BrokerDistance(requestTimeoutMs);
+    }
 
     /// Completes a request for `active` and the quiet partitions. It looks at the quiet ones only if the session gains
     /// or loses a partition.

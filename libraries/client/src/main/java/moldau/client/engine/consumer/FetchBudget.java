@@ -7,17 +7,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.settings.Settings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.net.SpareArrays;
 
 /// Keeps all fetch responses that a consumer holds within `fetch.max.bytes`. Only the consumer's thread uses it.
 ///
 /// Half of the budget is for reading ahead. Each broker has an equal share of it, so that a long poll at an idle broker
 /// takes nothing from a busy one. The other half keeps what was fetched for partitions that are paused now. A broker
 /// from which nothing is left to hand out is always fetched from, so a batch of any size gets through.
+///
+/// The responses of distant brokers grow into whatever part of the budget is free.
 final class FetchBudget {
 
     /// A broker's share is sized for a response that is being read, one that waits, one that arrives, and their slack.
     private static final int RESPONSES_IN_SHARE = 4;
-    /// With fewer brokers the responses do not grow, because larger ones are no faster.
+    /// With fewer brokers the responses do not grow, because larger ones are no faster nearby.
     private static final int SHARES_MIN = 2;
     /// A partition that is paused for a moment keeps what it has, however small the budget is.
     private static final int PAUSED_RESPONSES_MIN = 2;
@@ -56,9 +59,21 @@ final class FetchBudget {
 
     /// Returns how much to ask one broker for. A program that takes whole responses in one poll gets larger ones,
     /// because it may have a cost for each poll, such as a commit in a database.
-    int responseBytes(int brokers) {
+    ///
+    /// @param readings include all partitions that have records
+    int responseBytes(BrokerDistance distance, int brokers, List<ReadPosition> readings) {
         long forPoll = Math.min(2 * polledBytes, bytesMax / 2) / brokers;
-        return (int) Math.max(usualResponseBytes(brokers), forPoll);
+        long nearBytes = Math.max(usualResponseBytes(brokers), forPoll);
+        if (distance.responseBytes() <= nearBytes) return (int) nearBytes;
+        // One response is read while the next arrives, so each may take half.
+        long roomBytes = SpareArrays.fitting(Math.min(bytesMax / 2, freeBytes(readings)) / brokers);
+        return (int) Math.max(nearBytes, Math.min(distance.responseBytes(), roomBytes));
+    }
+
+    private long freeBytes(List<ReadPosition> readings) {
+        Set<AnswerArray> held = new HashSet<>();
+        for (ReadPosition each : readings) each.addArraysTo(held);
+        return bytesMax - held.stream().mapToLong(AnswerArray::bytes).sum();
     }
 
     private long usualResponseBytes(int brokers) {
@@ -74,12 +89,11 @@ final class FetchBudget {
     /// Whether another response of this broker fits. If it does, paused partitions give up what exceeds their half.
     ///
     /// @param readings include all partitions that have records
-    boolean makeRoom(int broker, int brokers, List<ReadPosition> readings, long nowMs) {
+    boolean makeRoom(int broker, int brokers, List<ReadPosition> readings, long responseBytes, long nowMs) {
         Set<AnswerArray> readable = new HashSet<>();
         for (ReadPosition each : readings) if (each.isReadable()) each.addArraysTo(readable);
         long heldBytes = 0;
         for (AnswerArray each : readable) if (each.broker == broker) heldBytes += each.bytes();
-        long responseBytes = responseBytes(brokers);
         // Of responses that have grown, the share holds only two and their slack.
         long shareBytes = Math.min(bytesMax / brokers,
                 Math.max(RESPONSES_IN_SHARE * usualResponseBytes(brokers), responseBytes * 5 / 2));

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import moldau.base.Checks;
 import moldau.base.settings.Settings;
@@ -66,6 +68,7 @@ public final class RecordFetcher {
     private final HandedOut<?> handedOut;
     private final byte isolation;
     private final long backoffMs;
+    private final int timeoutMs;
     private final String reset;
     private final TruncationCheck truncation;
     private final StartLookup starts;
@@ -101,6 +104,7 @@ public final class RecordFetcher {
         this.isolation = settings.get(ConsumerSettings.ISOLATION_LEVEL).equals("read_committed")
                 ? COMMITTED : 0;
         this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
+        this.timeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
         this.starts = new StartLookup(context, this);
@@ -410,10 +414,15 @@ public final class RecordFetcher {
         fetches.forEach((broker, ready) -> {
             if (bounded != null) {
                 fetch(broker, ready, settings.get(ConsumerSettings.FETCH_MAX_BYTES));
-            } else if (budget.makeRoom(broker, brokers, active.list(), nowMs)) {
-                fetch(broker, ready, budget.responseBytes(brokers));
+            } else {
+                int bytes = budget.responseBytes(session(broker).distance, brokers, active.list());
+                if (budget.makeRoom(broker, brokers, active.list(), bytes, nowMs)) fetch(broker, ready, bytes);
             }
         });
+    }
+
+    private BrokerSession session(int broker) {
+        return sessions.computeIfAbsent(broker, _ -> new BrokerSession(timeoutMs));
     }
 
     /// A backoff spares the broker that has failed, so it ends when the partition has another leader.
@@ -501,7 +510,7 @@ public final class RecordFetcher {
     }
 
     private void fetch(int broker, List<WantedOffset> ready, int responseBytes) {
-        BrokerSession session = sessions.computeIfAbsent(broker, _ -> new BrokerSession());
+        BrokerSession session = session(broker);
         underWay.add(broker);
         var request = FetchRequest.DEFAULT
                 .withMaxWaitMs(settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS))
@@ -523,11 +532,15 @@ public final class RecordFetcher {
             boolean isQuiet = reading.onlyAwaitsRecords(sentMs) && reading.askedLeader == leaders.leader(each.of);
             if (isQuiet) active.makeQuiet(reading, each, session);
         }
-        links.ask(role(broker, wanted), request, versionMax)
-                .whenComplete((answer, failure) -> {
-                    long tookMs = links.nowMs() - sentMs;
-                    inbox.addForPoll(() -> fetched(broker, wanted, (FetchResponse) answer, failure, tookMs));
-                });
+        var firstByteMs = new AtomicLong();
+        IntPredicate onSize = _ -> {
+            firstByteMs.set(links.nowMs() - sentMs);
+            return true;
+        };
+        links.ask(role(broker, wanted), request, versionMax, timeoutMs, onSize).whenComplete((answer, failure) -> {
+            var times = new BrokerDistance.Times(firstByteMs.get(), links.nowMs() - sentMs);
+            inbox.addForPoll(() -> fetched(broker, wanted, (FetchResponse) answer, failure, times));
+        });
     }
 
     /// Any in-sync replica may be read from (KIP-392).
@@ -539,24 +552,24 @@ public final class RecordFetcher {
 
     private void fetchBounded(int broker, List<WantedOffset> wanted, FetchRequest request, short versionMax) {
         FetchClaims.Claim claim = bounded.claim();
-        int timeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         links.ask(role(broker, wanted), request, versionMax, timeoutMs, claim).whenComplete((answer, failure) -> {
             claim.keep((FetchResponse) answer);
             inbox.addForPoll(() -> {
                 FetchResponse kept = claim.open();
                 bounded.ended(wanted, claim.tooLargeBytes());
                 if (kept == null && (failure == null || claim.tooLargeBytes() > 0)) underWay.remove(broker);
-                else fetched(broker, wanted, kept, failure, 0);
+                else fetched(broker, wanted, kept, failure, BrokerDistance.Times.UNMEASURED);
             });
         });
     }
 
-    private void fetched(
-            int broker, List<WantedOffset> wanted, FetchResponse answer, Throwable failure, long tookMs) {
+    private void fetched(int broker, List<WantedOffset> wanted, FetchResponse answer, Throwable failure,
+            BrokerDistance.Times times) {
         underWay.remove(broker);
         FetchSession<WantedOffset> session = sessions.get(broker).session;
         if (failure != null) {
             session.reset();
+            session(broker).distance.failed();
             if (!(failure instanceof Unreachable)) throw unexpected(failure);
             holdBack(wanted, failure.getMessage());
             return;
@@ -593,7 +606,8 @@ public final class RecordFetcher {
             if (name != null) observer.fetched(name, bytes - bytesBefore, count - countBefore);
         }
         array.release();
-        observer.fetched(tookMs, answer.throttleTimeMs(), bytes, count);
+        session(broker).distance.answered(bytes, times);
+        observer.fetched(times.lastByteMs(), answer.throttleTimeMs(), bytes, count);
     }
 
     static RuntimeException unexpected(Throwable failure) {

@@ -14,7 +14,7 @@ class ActivePartitionsTest {
     private final ReadPosition two = new ReadPosition(new TopicPartition("t", 2));
     private final List<ReadPosition> both = List.of(one, two);
     private final ActivePartitions active = new ActivePartitions(both);
-    private final BrokerSession broker = new BrokerSession();
+    private final BrokerSession broker = new BrokerSession(30_000);
 
     ActivePartitionsTest() {
         for (ReadPosition each : both) {
