@@ -32,6 +32,7 @@ public final class Fetchers implements Component {
     private final IntSupplier perLeader;
     private final TreeMap<Integer, Fetcher[]> byLeader = new TreeMap<>();
     private final TreeMap<Integer, GuardedJob> jobs = new TreeMap<>();
+    private final DeferredFollowers deferred;
     private int count;
     private boolean stopped;
     private BooleanSupplier beginsAtTierEnd = () -> false;
@@ -51,6 +52,7 @@ public final class Fetchers implements Component {
         this.shard = shard;
         this.assigned = assigned;
         this.rules = rules;
+        this.deferred = new DeferredFollowers(this);
         this.perLeader = () -> Math.min(perLeader.getAsInt(), PER_LEADER_MAX);
         this.count = this.perLeader.getAsInt();
         this.way = self.links().way(Purpose.REPLICATION, shard.loop(),
@@ -78,7 +80,7 @@ public final class Fetchers implements Component {
     }
 
     private void follow(Partition partition) {
-        if (job(partition.following().leader()).isPaused()) return;
+        if (deferred.defers(partition) || job(partition.following().leader()).isPaused()) return;
         Fetcher[] of = byLeader.computeIfAbsent(
                 partition.following().leader(), _ -> new Fetcher[count]);
         int index = Math.floorMod(
@@ -96,6 +98,7 @@ public final class Fetchers implements Component {
         delta.eachPartition((topic, index, _, _) -> {
             if (shard.held(topic.id(), index) instanceof Partition held) held.changed();
         });
+        deferred.reconsider();
         if (count != perLeader.getAsInt()) spread();
         for (Fetcher[] of : byLeader.values()) {
             for (Fetcher each : of) if (each != null) each.wake();

@@ -151,6 +151,18 @@ public final class AssignedPartitions {
         return openings.count();
     }
 
+    /// Whether any event loop of the broker is busy opening logs.
+    public boolean isBrokerOpeningLogs() {
+        return opener.progress().isBusy(shard.clock().nowMs());
+    }
+
+    /// Whether the partition takes writes with `acks=all` without this broker, by the metadata that is in force.
+    public boolean isSpared(Partition partition) {
+        PartitionImage now = shard.image().partition(partition.topicId(), partition.name().partition());
+        return now != null && !now.isr().has(nodeId)
+                && now.isr().size() >= tuning.of(partition.name().topic(), shard.image()).minIsr();
+    }
+
     /// The replicas that stay offline because bugs have ended them too often. On the shard's loop.
     public List<String> offlineAfterBugs() {
         return dropped.offline();

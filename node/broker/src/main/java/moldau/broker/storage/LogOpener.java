@@ -53,6 +53,7 @@ public final class LogOpener {
     /// Loops apply metadata at their own pace, so two of them can want one name at the same time, for a deleted topic
     /// and for its successor. Both would find the directory free.
     private final Set<TopicPartition> namesInWork = ConcurrentHashMap.newKeySet();
+    private final OpeningProgress progress = new OpeningProgress();
 
     /// A partition that should be here and is not open yet.
     ///
@@ -94,6 +95,10 @@ public final class LogOpener {
 
     public ReplicaPlaces places() {
         return places;
+    }
+
+    OpeningProgress progress() {
+        return progress;
     }
 
     public StrayLogs strays() {

@@ -50,6 +50,7 @@ final class PendingLogs {
             @Override
             public void opened(LogOpener.Wanted each, LogOpener.Opened opened) {
                 pending.remove(each.name());
+                opener.progress().ended(shard.clock().nowMs());
                 outcome.opened(each, opened);
             }
 
@@ -59,6 +60,7 @@ final class PendingLogs {
             }
         };
         for (LogOpener.Wanted each : wanted) pending.put(each.name(), new Pending(each, mine));
+        opener.progress().began(wanted.size(), shard.clock().nowMs());
         opener.open(shard, wanted, mine);
     }
 

@@ -128,11 +128,21 @@ final class BrokerRegistrations {
                 && request.previousBrokerEpoch() != existing.epoch()
                 && !existing.incarnation().equals(request.incarnationId())
                 && !existing.stopping()
+                && !isRestartOfDead(existing, request)
                 && leases.isAlive(existing.id(), existing.epoch(), nowMs);
         if (otherLives) return Errors.DUPLICATE_BROKER_REGISTRATION;
         if (!hasGoodDirectories(request)) return Errors.INVALID_REGISTRATION;
         boolean isShutOut = !BrokerImage.isMoldau(request) && !MirrorRules.whyOnlyMoldau(scene.image()).isEmpty();
         return supportsFeatures(request) && !isShutOut ? Errors.NONE : Errors.UNSUPPORTED_VERSION;
+    }
+
+    /// Whether the process has the disks and the addresses of one that was found dead. A copy of a disk has the same
+    /// directory ids, but its machine has other addresses, and the original may merely be behind a firewall.
+    private boolean isRestartOfDead(BrokerImage existing, BrokerRegistrationRequest request) {
+        List<BrokerImage.Listener> listeners = request.listeners().stream()
+                .map(it -> new BrokerImage.Listener(it.name(), it.host(), it.port(), it.securityProtocol())).toList();
+        return leases.isFoundDead(existing.id()) && listeners.containsAll(existing.listeners())
+                && !existing.directories().isEmpty() && request.logDirs().containsAll(existing.directories());
     }
 
     /// A feature the broker does not name it supports at level 0 only.

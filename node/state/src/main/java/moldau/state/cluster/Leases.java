@@ -25,6 +25,8 @@ final class Leases {
         long lastMs;
         /// Whether the broker itself was heard, rather than granted a lease.
         boolean isHeard;
+        /// Whether the broker was found dead after its last heartbeat.
+        boolean isFoundDead;
         long metadataOffset = -1;
         /// The end of the log when its leaderships were taken away; -1 unless it is stopping.
         long stopOffset = -1;
@@ -61,7 +63,17 @@ final class Leases {
         Lease lease = lease(broker, epoch, nowMs);
         lease.lastMs = nowMs;
         lease.isHeard = true;
+        lease.isFoundDead = false;
         lease.metadataOffset = Math.max(lease.metadataOffset, metadataOffset);
+    }
+
+    /// Notes that the broker's process has ended. The evidence for that vanishes as soon as the next process listens.
+    void foundDead(int broker) {
+        if (leases.get(broker) instanceof Lease it) it.isFoundDead = true;
+    }
+
+    boolean isFoundDead(int broker) {
+        return leases.get(broker) instanceof Lease it && it.isFoundDead;
     }
 
     /// The broker has gone, or another life of it begins.

@@ -24,7 +24,7 @@ import moldau.wire.record.MetadataRecord;
 /// ```
 ///
 /// Only the active controller knows this. A suspect keeps its session, which keeps a second process with its id out.
-/// A broker that has restarted is trusted again.
+/// Only one that was found dead may be restarted before that ends. A broker that has restarted is trusted again.
 ///
 /// [PinnedPartitions] are taken only from a leader that is known to be dead. A living one is asked to hand them over,
 /// and a silent one keeps them for its session.
@@ -128,6 +128,7 @@ final class Suspects {
         }
         boolean wasOverdue = reports.isOverdue(sender, nowMs);
         boolean isUnconfirmed = reports.hear(sender, request, nowMs);
+        noteDeaths(sender, scene.image(), nowMs);
         if (!mayLeadAgain(sender.id())) recover(sender, wasOverdue, scene.image(), nowMs);
         boolean staysFenced = sender.fenced() && isOut(sender.id()) && Spares.everywhere(scene, sender.id());
         var decision = ordinary.apply(staysFenced ? request.withWantFence(true) : request);
@@ -150,6 +151,21 @@ final class Suspects {
         PartitionFilter released = new PinnedPartitions(scene.image()).without(pinned);
         new Elections(scene, records).preferred(released.and(preferredElections::isDue));
         return Decision.of(records, answer);
+    }
+
+    /// A death counts also if no partition can spare the broker, since its return is most urgent then.
+    private void noteDeaths(BrokerImage witness, ClusterImage image, long nowMs) {
+        for (var each : reports.confirmedBy(witness)) {
+            if (image.broker(each.brokerId()) instanceof BrokerImage broker
+                    && reports.against(broker, image, nowMs) instanceof Evidence it && isDead(broker, it.symptom())) {
+                leases.foundDead(broker.id());
+            }
+        }
+    }
+
+    /// A proxy or a firewall can refuse connections for a living broker, but a dead one keeps none open.
+    private boolean isDead(BrokerImage broker, Symptom symptom) {
+        return symptom == Symptom.DEAD && !isConnected.test(broker.id());
     }
 
     /// Returns the pinned partitions that would get another leader if this one released them.
@@ -195,8 +211,7 @@ final class Suspects {
     /// A suspect that may be alive keeps its pinned partitions. It also stays in the ISR of a leader without fast
     /// failover, which goes by its own lag time and would throttle the suspect's return.
     private PartitionFilter staysIn(ClusterImage image, BrokerImage suspect, Symptom symptom, PinnedPartitions pinned) {
-        // A proxy or a firewall can refuse connections for a living broker, but a dead one keeps none open.
-        if (symptom == Symptom.DEAD && !isConnected.test(suspect.id())) return (_, _) -> false;
+        if (isDead(suspect, symptom)) return (_, _) -> false;
         return (topic, index) -> {
             int leader = topic.partition(index).leader();
             if (leader == suspect.id()) return pinned.has(topic, index);

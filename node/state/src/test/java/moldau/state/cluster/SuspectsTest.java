@@ -36,7 +36,7 @@ class SuspectsTest {
     private final List<BrokerHeartbeatResponse.Failover> failovers = new ArrayList<>();
 
     @Test
-    void twoWitnessesGetADeadBrokerFencedAndItsSessionStays() {
+    void twoWitnessesGetADeadBrokerFenced() {
         three();
         heard.remove(1);
 
@@ -49,7 +49,54 @@ class SuspectsTest {
         assertEquals(Ids.of(2, 3), stage.partition("t", 0).isr());
         assertEquals(List.of("it refused the connections of brokers 2 and 3"),
                 failovers.stream().map(BrokerHeartbeatResponse.Failover::evidence).toList());
-        assertEquals(Errors.DUPLICATE_BROKER_REGISTRATION, stage.register(registration(1, 2, null)).errorCode());
+    }
+
+    @Test
+    void aDeadBrokerMayRegisterAtOnceButOnlyWithItsDisksAndItsAddress() {
+        accuseFirstOfThree(DEAD);
+        BrokerRegistrationRequest restart = registration(1, 2, null);
+
+        assertIsDuplicate(restart.withListeners(List.of(restart.listeners().getFirst().withHost("clone"))));
+        assertIsDuplicate(restart.withLogDirs(List.of(Stage.directory(8))));
+        assertEquals(Errors.NONE, stage.register(restart).errorCode());
+        stage.heartbeat(stage.beat(1));
+        beat(2);
+        assertIsDuplicate(registration(1, 3, null));
+    }
+
+    @Test
+    void aSilentBrokerKeepsItsSession() {
+        accuseFirstOfThree(SILENT);
+
+        assertIsDuplicate(registration(1, 2, null));
+    }
+
+    @Test
+    void aBrokerThatRefusesItsPeersKeepsItsSessionWhileItIsConnectedToTheController() {
+        stage.controller.connections(_ -> true);
+        accuseFirstOfThree(DEAD);
+
+        assertIsDuplicate(registration(1, 2, null));
+    }
+
+    @Test
+    void aHeartbeatDisprovesADeath() {
+        accuseFirstOfThree(DEAD);
+        stage.heartbeat(stage.beat(1));
+
+        assertIsDuplicate(registration(1, 2, null));
+    }
+
+    private void accuseFirstOfThree(Symptom symptom) {
+        three();
+        heard.remove(1);
+        observes(2, 1, symptom);
+        observes(3, 1, symptom);
+        assertEquals(Set.of(1), fenced());
+    }
+
+    private void assertIsDuplicate(BrokerRegistrationRequest request) {
+        assertEquals(Errors.DUPLICATE_BROKER_REGISTRATION, stage.register(request).errorCode());
     }
 
     @Test
