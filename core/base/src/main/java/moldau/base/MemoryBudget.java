@@ -61,6 +61,12 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return directBytes / 16;
     }
 
+    /// What clients may leave unread in the kernel's send buffers, beyond a small buffer each. This memory lies outside
+    /// the JVM, but it counts towards the limit of a container.
+    public long socketBytes() {
+        return directBytes / 4;
+    }
+
     /// The cache of what was read from remote storage.
     public long remoteStorageBytes() {
         return heapBytes / 8;

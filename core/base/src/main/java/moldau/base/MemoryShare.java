@@ -2,7 +2,7 @@ package moldau.base;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// One share of a node's heap, and how much of it is charged now. All threads use it.
+/// One share of a node's memory, and how much of it is charged now. All threads use it.
 ///
 /// A charge is granted as long as anything is left, so it may overdraw the share. That lets one batch or one response
 /// pass that is larger than the whole share. What a reader overdraws is not taken from the half that readers leave.

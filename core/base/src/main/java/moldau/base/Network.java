@@ -23,9 +23,6 @@ public interface Network {
 
     /// What the kernel holds for a listener: of each accepted connection, in bytes (-1 leaves it to the
     /// system), and how many connections that nobody has accepted yet.
-    ///
-    /// More is not better: of a send buffer that grew to megabytes nothing is in the processor's
-    /// caches any more when the peer reads it, and a 1 MB fetch cost 0.6 s/GB instead of 0.25.
     record SocketBuffers(int sendBytes, int receiveBytes, int backlog) {
         /// Kafka's 50 are too few where many clients come again at once.
         public static final int BACKLOG = 1024;

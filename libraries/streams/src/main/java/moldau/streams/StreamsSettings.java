@@ -255,7 +255,7 @@ public final class StreamsSettings {
                     .note("What traffic between racks costs, against moving a task."));
     public static final Setting<Integer> RECEIVE_BUFFER_BYTES =
             TABLE.add(ofInt(StreamsConfig.RECEIVE_BUFFER_CONFIG, 32_768).atLeast(-1).low()
-                    .note("Size of the receive buffer of sockets; -1: the system decides."));
+                    .note("Receive buffer of sockets. The operating system chooses it unless this is set."));
     public static final Setting<Long> RECONNECT_BACKOFF_MAX_MS =
             TABLE.add(ofLong(StreamsConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, 1_000).atLeast(0).low()
                     .note("Longest wait before connecting again."));
@@ -283,7 +283,7 @@ public final class StreamsSettings {
                     .note("The security protocol of connections to brokers."));
     public static final Setting<Integer> SEND_BUFFER_BYTES =
             TABLE.add(ofInt(StreamsConfig.SEND_BUFFER_CONFIG, 131_072).atLeast(-1).low()
-                    .note("Size of the send buffer of sockets; -1: the system decides."));
+                    .note("Send buffer of sockets. The operating system chooses it unless this is set."));
     public static final Setting<Long> STATE_CLEANUP_DELAY_MS =
             TABLE.add(ofLong(StreamsConfig.STATE_CLEANUP_DELAY_MS_CONFIG, 600_000).low()
                     .note("How long the directory of a task that moved away is kept."));

@@ -14,6 +14,7 @@ import moldau.base.Saturating;
 import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.audit.Audit;
+import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.api.StartupFile;
@@ -162,12 +163,15 @@ public final class Node {
     }
 
     private static Network.SocketBuffers socketBuffers(Settings settings) {
+        Network.SocketBuffers system = Network.SocketBuffers.SYSTEM;
         return new Network.SocketBuffers(
-                settings.get(BrokerSettings.SOCKET_SEND_BUFFER_BYTES),
-                settings.get(BrokerSettings.SOCKET_RECEIVE_BUFFER_BYTES),
-                settings.isGiven(BrokerSettings.SOCKET_LISTEN_BACKLOG_SIZE)
-                        ? settings.get(BrokerSettings.SOCKET_LISTEN_BACKLOG_SIZE)
-                        : Network.SocketBuffers.BACKLOG);
+                givenOr(settings, BrokerSettings.SOCKET_SEND_BUFFER_BYTES, system.sendBytes()),
+                givenOr(settings, BrokerSettings.SOCKET_RECEIVE_BUFFER_BYTES, system.receiveBytes()),
+                givenOr(settings, BrokerSettings.SOCKET_LISTEN_BACKLOG_SIZE, system.backlog()));
+    }
+
+    private static int givenOr(Settings settings, Setting<Integer> setting, int otherwise) {
+        return settings.isGiven(setting) ? settings.get(setting) : otherwise;
     }
 
     private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {

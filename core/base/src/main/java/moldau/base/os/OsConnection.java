@@ -30,6 +30,8 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     private SelectionKey key;
     /// Null unless the connection is on its way to the peer.
     private Runnable ifNeverOpen;
+    /// Null for a connection that we have made, and for one whose buffer the user has sized.
+    private SendBuffer sendBuffer;
     private Endpoint peer;
     private Endpoint local;
     private String trouble = "";
@@ -52,6 +54,16 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     void opening(SocketChannel channel, Runnable ifNeverOpen) {
         this.channel = channel;
         this.ifNeverOpen = ifNeverOpen;
+    }
+
+    /// Keeps what the peer leaves unread within the node's budget. Called before [#open].
+    void bound(SendBuffer buffer) {
+        sendBuffer = buffer;
+    }
+
+    @Override
+    public void servesNode() {
+        if (sendBuffer != null) sendBuffer.exempt();
     }
 
     /// Ends a connection that has never opened.
@@ -107,6 +119,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
                     return;
                 }
                 if (bytes == 0) return;
+                if (sendBuffer != null && outgoing.isEmpty()) sendBuffer.release();
                 boolean isFull = !into.hasRemaining();
                 if (own == null) into.flip();
                 events.onBytes(this, into);
@@ -178,7 +191,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         long before = outgoing.bytes();
         try {
             while (!outgoing.isEmpty()) {
-                if (!outgoing.sendSome(channel, loop.shared())) {
+                if (!sendSome()) {
                     updateInterest(true);
                     return;
                 }
@@ -197,6 +210,15 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         } else if (before > 0) {
             events.onSent(this);
         }
+    }
+
+    /// As [Outgoing#sendSome].
+    private boolean sendSome() throws IOException {
+        long queued = outgoing.bytes();
+        if (sendBuffer != null) sendBuffer.prepare(queued);
+        boolean tookAll = outgoing.sendSome(channel, loop.shared());
+        if (sendBuffer != null) sendBuffer.wrote(queued - outgoing.bytes());
+        return tookAll;
     }
 
     private void updateInterest(boolean socketFull) {
@@ -269,6 +291,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         if (state == State.CLOSED) return;
         state = State.CLOSED;
         outgoing.clear();
+        if (sendBuffer != null) sendBuffer.release();
         if (channel != null) shut(channel);
         if (ifNeverOpen != null) ifNeverOpen.run();
         loop.atTurnEnd(() -> events.onClosed(this, reason));

@@ -121,6 +121,7 @@ final class OsListener implements Network.Listener, OsLoop.Ready {
                 return;
             }
             connection = new OsConnection(loop, peer, events);
+            if (buffers.sendBytes() <= 0) connection.bound(new SendBuffer(accepted, loop.memoryShares().sockets()));
             connection.open(accepted, accepted.register(loop.selector(), 0));
         } catch (IOException e) {
             // The peer was gone before we said hello.

@@ -466,6 +466,7 @@ final class TlsConnection implements Connection, Connection.Events {
     @Override
     public void servesNode() {
         isPreferred = true;
+        below.servesNode();
     }
 
     /// Sends the engine's own handshake message or alert.

@@ -205,13 +205,13 @@ public final class BrokerSettings {
                     .note("Connections the kernel may hold until they are accepted."));
     public static final Setting<Integer> SOCKET_RECEIVE_BUFFER_BYTES =
             TABLE.add(ofInt("socket.receive.buffer.bytes", 102_400).high()
-                    .note("Receive buffer of client sockets; -1 leaves it to the system."));
+                    .note("Receive buffer of accepted sockets. The operating system chooses it unless this is set."));
     public static final Setting<Integer> SOCKET_REQUEST_MAX_BYTES =
             TABLE.add(ofInt("socket.request.max.bytes", 104_857_600).atLeast(1).high()
                     .note("Largest request, up to a quarter of direct memory; larger ones close the connection."));
     public static final Setting<Integer> SOCKET_SEND_BUFFER_BYTES =
             TABLE.add(ofInt("socket.send.buffer.bytes", 102_400).high()
-                    .note("Send buffer of client sockets; -1 leaves it to the system."));
+                    .note("Send buffer of accepted sockets. The operating system chooses it unless this is set."));
     public static final Setting<Integer> TELEMETRY_MAX_BYTES =
             TABLE.add(ofInt("telemetry.max.bytes", 1_048_576).atLeast(1).low()
                     .note("Largest package of metrics a client may push."));

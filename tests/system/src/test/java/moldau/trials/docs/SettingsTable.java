@@ -23,6 +23,11 @@ record SettingsTable(String prefix, IgnoredSettings ignored, Function<Setting<?>
     private static final Map<String, String> COMPUTED_DEFAULTS = Map.of(
             "listeners", "`PLAINTEXT://127.0.0.1:9092`",
             "socket.listen.backlog.size", "`1024`",
+            "socket.send.buffer.bytes", "`-1`",
+            "socket.receive.buffer.bytes", "`-1`",
+            "replica.socket.receive.buffer.bytes", "`-1`",
+            "send.buffer.bytes", "`-1`",
+            "receive.buffer.bytes", "`-1`",
             "moldau.loops", "half of the cores, from 1 to 64",
             "state.dir", "`kafka-streams` in `java.io.tmpdir`");
 

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -36,6 +40,11 @@ class SlowReadersTest {
     private static final int SECONDS = Integer.getInteger("readers.seconds", 2);
     private static final boolean IS_FULL_RUN = Boolean.getBoolean("readers.full");
     private static final String CHARGED = "moldau_memory_budget_usedbytes{share=\"responses\"}";
+
+    private static final String IN_KERNEL = "moldau_memory_budget_usedbytes{share=\"sockets\"}";
+    private static final String IN_KERNEL_LIMIT = "moldau_memory_budget_limitbytes{share=\"sockets\"}";
+    /// Linux doubles Kafka's 100 KB, and lets the last packet exceed that.
+    private static final int SMALL_BUFFER_BYTES = 300_000;
 
     private static SmallCluster cluster;
 
@@ -87,6 +96,38 @@ class SlowReadersTest {
                 kind, READERS, latenciesMs.size(), p99Ms, latenciesMs.getLast(), chargedMax >> 10, served);
         assertEquals(0, cluster.scrape().sum("kafka_server_replicamanager_isrshrinks_total"));
         assertEquals(List.of(), cluster.errors());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theKernelHoldsLittleMoreForThemThanWithKafkasBuffers() throws Exception {
+        while (cluster.scrape().one(IN_KERNEL) > 0) Member.pause();
+        long limitBytes = (long) cluster.scrape().one(IN_KERNEL_LIMIT);
+        var readers = new ArrayList<Socket>();
+        try {
+            for (int i = 0; i < READERS; i++) readers.add(ReaderKind.PLAIN.ask(cluster, i));
+            for (Socket each : readers) assertTrue(each.getInputStream().read() >= 0);
+            serve(ReaderKind.PLAIN);
+
+            LongSummaryStatistics queued = sendQueues();
+            assertTrue(queued.getMax() > SMALL_BUFFER_BYTES, queued::toString);
+            assertTrue(queued.getSum() < limitBytes + queued.getMax() + (long) READERS * SMALL_BUFFER_BYTES,
+                    queued::toString);
+        } finally {
+            for (Socket each : readers) each.close();
+        }
+        while (cluster.scrape().one(IN_KERNEL) > 0) Member.pause();
+    }
+
+    /// Returns the bytes that the kernel has queued on each connection of the node's plain listener.
+    private static LongSummaryStatistics sendQueues() throws Exception {
+        var rows = new ArrayList<String>();
+        for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+            if (Files.exists(table)) rows.addAll(Files.readAllLines(table));
+        }
+        return rows.stream().map(each -> each.strip().split(" +"))
+                .filter(row -> row[1].endsWith(":%04X".formatted(cluster.port)))
+                .mapToLong(row -> Long.parseLong(row[4].split(":")[0], 16)).summaryStatistics();
     }
 
     @Test

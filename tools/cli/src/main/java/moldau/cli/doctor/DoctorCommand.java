@@ -113,6 +113,7 @@ public final class DoctorCommand {
                     "See the broker's log, or try a longer --timeout."));
         }
         reached.forEach((broker, at) -> LogCheck.of(requests, broker, at).forEach(this::print));
+        SocketBufferCheck.of(requests, reached).forEach(this::print);
         AclCheck.of(requests, bootstrap, settings).forEach(this::print);
     }
 

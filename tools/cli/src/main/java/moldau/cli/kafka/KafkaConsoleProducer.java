@@ -32,7 +32,7 @@ final class KafkaConsoleProducer {
             new String[] {"--metadata-expiry-ms", "metadata.max.age.ms", "300000"},
             new String[] {"--request-timeout-ms", "request.timeout.ms", "1500"},
             new String[] {"--retry-backoff-ms", "retry.backoff.ms", "100"},
-            new String[] {"--socket-buffer-size", "send.buffer.bytes", "102400"});
+            new String[] {"--socket-buffer-size", "send.buffer.bytes", "-1"});
 
     private KafkaConsoleProducer() {}
 

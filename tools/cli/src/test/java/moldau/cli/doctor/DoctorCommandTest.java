@@ -56,7 +56,8 @@ class DoctorCommandTest {
         lone = Server.startDevelopment(Map.of("log.dirs", directory + "/lone", "moldau.http.listeners", "",
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "default.replication.factor", "3",
                 "offsets.topic.replication.factor", "3", "transaction.state.log.replication.factor", "3",
-                "transaction.state.log.min.isr", "2"));
+                "transaction.state.log.min.isr", "2", "socket.send.buffer.bytes", "102400",
+                "socket.receive.buffer.bytes", "-1"));
         var protocols = new LinkedHashMap<String, String>();
         for (String each : List.of("GOOD", "CONTAINER", "UNMAPPED", "FOREIGN")) protocols.put(each, "PLAINTEXT");
         for (String each : List.of("TLS", "MISNAMED", "EXPIRED", "MUTUAL")) protocols.put(each, "SSL");
@@ -267,6 +268,14 @@ class DoctorCommandTest {
         assertFails(said, "group coordinator", "the cluster has 1 broker", "offsets.topic.replication.factor=1");
         assertTrue(said.out().contains("transaction.state.log.replication.factor=1 and transaction.state.log.min.isr=1")
                 && said.out().contains("default.replication.factor=1"), said::toString);
+    }
+
+    @Test
+    void onlyASmallSocketBufferThatTheUserHasSetIsReported() {
+        Said said = doctor(lone.bootstrapServers());
+        assertTrue(said.out().contains("warning  socket buffers: The configuration of broker 1 sets"
+                + " socket.send.buffer.bytes=102400. "), said::toString);
+        assertFalse(doctor(at("GOOD")).out().contains("socket buffers"));
     }
 
     @Test

@@ -37,7 +37,7 @@ public final class KafkaConsumerPerf {
                 .value("--group", "id", "the consumer group (default: a new group)")
                 .flag("--from-latest", "start at the latest offset if the group has no committed offset")
                 .value("--fetch-size", "bytes", "the bytes to fetch per partition and request (default: 1048576)")
-                .value("--socket-buffer-size", "bytes", "the size of the TCP receive buffer (default: 2097152)")
+                .value("--socket-buffer-size", "bytes", "the size of the TCP receive buffer (default: automatic)")
                 .value("--command-property", "key=value", "a consumer setting; can be repeated")
                 .connection("--consumer.config", "file", "an older name of --command-config")
                 .flag("--print-metrics", "accepted for compatibility, and ignored")
@@ -95,7 +95,9 @@ public final class KafkaConsumerPerf {
         int chance = ThreadLocalRandom.current().nextInt(GROUPS);
         var own = new TreeMap<String, String>();
         own.put("group.id", given.get("--group", "perf-consumer-" + chance));
-        own.put("receive.buffer.bytes", Long.toString(given.number("--socket-buffer-size", 2 << 20)));
+        if (given.has("--socket-buffer-size")) {
+            own.put("receive.buffer.bytes", Long.toString(given.number("--socket-buffer-size", -1)));
+        }
         own.put("max.partition.fetch.bytes", Long.toString(given.number("--fetch-size", 1 << 20)));
         own.put("auto.offset.reset", given.has("--from-latest") ? "latest" : "earliest");
         own.put("check.crcs", "false");
