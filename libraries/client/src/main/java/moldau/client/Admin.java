@@ -485,7 +485,9 @@ public final class Admin implements AutoCloseable {
     @Internal
     public Map<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>> apiVersions() {
         var found = new LinkedHashMap<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>>();
-        for (Endpoint each : links.brokers()) found.put(each, links.versions(each));
+        List<Endpoint> brokers = links.brokers();
+        var asked = brokers.stream().map(links::askVersions).toList();
+        for (int i = 0; i < brokers.size(); i++) found.put(brokers.get(i), links.await(asked.get(i)));
         return found;
     }
 

@@ -233,14 +233,6 @@ public final class Groups {
         return new BulkGroups(links).describeClassic(List.of(group), withOperations).await().get(group).value();
     }
 
-    /// What an answer says of the one group that was asked for.
-    static <R> R only(String group, List<R> rows, Function<R, String> name) {
-        for (R each : rows) {
-            if (name.apply(each).equals(group)) return each;
-        }
-        throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "group " + group, "the response does not mention it");
-    }
-
     /// The committed offset of a partition.
     public record Committed(long offset, int leaderEpoch, String metadata) {}
 

@@ -1,6 +1,5 @@
 package moldau.client;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -11,13 +10,11 @@ import java.util.TreeSet;
 import moldau.base.Internal;
 import moldau.client.engine.admin.BulkGroups;
 import moldau.client.engine.admin.BulkShareOffsets;
-import moldau.client.engine.admin.TopicRows;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteShareGroupOffsetsResponse;
-import moldau.wire.message.DescribeShareGroupOffsetsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
@@ -101,37 +98,7 @@ public final class ShareGroups {
     @Internal
     public Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> dueJobs(
             String group, Collection<TopicPartition> wanted) {
-        var rows = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
-        var asked = byLeader(new TreeSet<>(wanted)).entrySet().stream().map(each -> {
-            var topics = TopicRows.of(
-                    each.getValue(), TopicPartition::partition, DescribeShareGroupOffsetsRequest.Topic::new);
-            return links.ask(links.broker(each.getKey()), new DescribeShareGroupOffsetsRequest(
-                    List.of(new DescribeShareGroupOffsetsRequest.Group(group, topics).withCountDue(true))));
-        }).toList();
-        for (var each : asked) {
-            var answer = (DescribeShareGroupOffsetsResponse) links.await(each);
-            var found = Groups.only(group, answer.groups(), DescribeShareGroupOffsetsResponse.Group::groupId);
-            for (var topic : found.topics()) {
-                for (var row : topic.partitions()) {
-                    rows.put(new TopicPartition(topic.topicName(), row.partitionIndex()), row);
-                }
-            }
-        }
-        return rows;
-    }
-
-    private Map<Integer, List<TopicPartition>> byLeader(SortedSet<TopicPartition> wanted) {
-        var byLeader = new TreeMap<Integer, List<TopicPartition>>();
-        List<String> topics = wanted.stream().map(TopicPartition::topic).distinct().toList();
-        for (var topic : links.metadata(topics, false).topics()) {
-            for (var each : topic.partitions()) {
-                var partition = new TopicPartition(topic.name(), each.partitionIndex());
-                if (!wanted.contains(partition)) continue;
-                if (each.leaderId() < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, partition.toString(), null);
-                byLeader.computeIfAbsent(each.leaderId(), _ -> new ArrayList<>()).add(partition);
-            }
-        }
-        return byLeader;
+        return new BulkShareOffsets(links).dueJobs(Map.of(group, wanted)).await().get(group);
     }
 
     /// Returns a group's start offsets in the form of committed offsets.

@@ -93,9 +93,7 @@ public final class TransactionStates {
     /// @hidden Programs should use [moldau.client.admin.Admin].
     @Internal
     public List<DescribeProducersResponse.Producer> producers(TopicPartition partition, int broker) {
-        // A leader that is missing is reported at once, and not waited for.
-        if (broker == LEADER) leader(partition);
-        return new BulkTransactions(links).producers(List.of(partition), broker).await().get(partition);
+        return new BulkTransactions(links).producersOfLed(List.of(partition), broker).get(partition);
     }
 
     /// Writes an abort marker into one partition, without involving the coordinator. Use it only for a hanging

@@ -5,19 +5,22 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Producer;
 import moldau.client.Received;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
 import moldau.replay.ReplayRequest.Option;
 import moldau.replay.ReplayTally.Kind;
 import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.ListGroupsRequest;
+import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
 /// One replay. [#plan] reads the topic and changes nothing. [#send] reads the chosen records again and sends them, so
@@ -136,18 +139,17 @@ public final class Replay {
     }
 
     private List<String> groupsReading(List<String> topics) {
-        var names = new TreeSet<String>();
-        for (DescribeClusterResponse.Broker broker : admin.describeCluster().brokers()) {
-            try {
-                for (Groups.Progress each : admin.groups().progressAt(broker.brokerId())) {
-                    boolean reads = each.committed().keySet().stream().anyMatch(at -> topics.contains(at.topic()));
-                    if (reads) names.add(each.group().groupId());
-                }
-            } catch (Refused | Unreachable _) {
-                // The names are only examples, and the warning holds without them.
-            }
-        }
-        return names.stream().limit(GROUPS_NAMED_MAX).toList();
+        // The names are only examples, and the warning holds without those whose requests fail.
+        var brokers = admin.describeCluster().brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
+        var byIsShared = BulkCall.toBrokers(admin.links(), brokers, ListGroupsRequest.DEFAULT, ListGroupsResponse.class)
+                .awaitOneRound().successes().values().stream().flatMap(each -> each.groups().stream())
+                .collect(Collectors.partitioningBy(each -> each.groupType().equalsIgnoreCase("share"),
+                        Collectors.mapping(ListGroupsResponse.Group::groupId, Collectors.toList())));
+        return Stream.of(new BulkOffsets(admin.links()).committed(byIsShared.get(false)),
+                        new BulkShareOffsets(admin.links()).starts(byIsShared.get(true)))
+                .flatMap(call -> call.awaitOneRound().successes().entrySet().stream())
+                .filter(each -> each.getValue().keySet().stream().anyMatch(at -> topics.contains(at.topic())))
+                .map(Map.Entry::getKey).sorted().limit(GROUPS_NAMED_MAX).toList();
     }
 
     /// Sends what [#plan] has chosen. After a failure, another replay sends the rest.

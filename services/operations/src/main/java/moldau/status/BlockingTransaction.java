@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
+import moldau.client.engine.admin.BulkTransactions;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 
 /// An open transaction in a partition, which blocks `read_committed` consumers at its first offset.
@@ -34,11 +35,12 @@ public record BlockingTransaction(
         return waiting;
     }
 
-    /// Returns the open transactions of these partitions. Blocks for one request per partition.
+    /// Returns the open transactions of these partitions. Blocks.
     public static List<BlockingTransaction> in(Admin admin, Collection<TopicPartition> partitions) {
         var open = new ArrayList<BlockingTransaction>();
+        var producers = new BulkTransactions(admin.links()).producersOfLed(partitions, TransactionStates.LEADER);
         for (TopicPartition partition : partitions) {
-            for (Producer each : admin.transactions().producers(partition, TransactionStates.LEADER)) {
+            for (Producer each : producers.get(partition)) {
                 if (each.currentTxnStartOffset() >= 0) open.add(new BlockingTransaction(partition, each, null));
             }
         }

@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.wire.message.DescribeClusterResponse;
+import moldau.client.engine.admin.BulkConfigs;
 
 /// Detects a cluster that has no Moldau broker, and therefore lacks features such as the built-in schema registry.
 public final class BrokerVendor {
@@ -17,13 +17,17 @@ public final class BrokerVendor {
     /// configs. Blocks.
     public static boolean isOtherKafka(Admin admin) {
         try {
-            for (DescribeClusterResponse.Broker each : admin.describeCluster().brokers()) {
-                var found = admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), OWN_SETTING);
-                if (found.stream().anyMatch(setting -> setting.value() != null)) return false;
-            }
-            return true;
+            var brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+            // One Moldau broker settles the question, without a wait for another that may be silent.
+            return lackOwnSetting(admin, brokers.stream().limit(1).toList())
+                    && lackOwnSetting(admin, brokers.stream().skip(1).toList());
         } catch (Refused | Unreachable _) {
             return false;
         }
+    }
+
+    private static boolean lackOwnSetting(Admin admin, List<Integer> brokers) {
+        return new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, OWN_SETTING).await().all().values()
+                .stream().flatMap(List::stream).allMatch(setting -> setting.value() == null);
     }
 }

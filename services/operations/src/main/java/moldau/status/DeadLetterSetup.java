@@ -1,12 +1,18 @@
 package moldau.status;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
 
 /// Checks whether brokers can write to a share group's dead-letter topic. Brokers cannot validate this when the group
 /// is configured, because the topic may be created or altered later, and the required name prefix may change too.
@@ -20,10 +26,18 @@ public final class DeadLetterSetup {
     public enum TopicState {
         ENABLED, NOT_ENABLED, MISSING;
 
-        /// @throws Refused if the caller may not describe the topic or its settings
-        public static TopicState of(Admin admin, String topic) {
-            if (admin.topic(topic) == null) return MISSING;
-            return setting(admin, Admin.TOPIC, topic, ENABLE).equalsIgnoreCase("false") ? NOT_ENABLED : ENABLED;
+        /// Looks up topics. The function throws [Refused] if the caller may not describe a topic or its settings.
+        public static Function<String, TopicState> of(Admin admin, Collection<String> topics) {
+            var found = new BulkTopics(admin.links()).metadata(topics).await();
+            var configs = new BulkConfigs(admin.links()).describe(Admin.TOPIC, found.all().values().stream()
+                    .filter(each -> each.errorCode() == Errors.NONE).map(each -> each.name()).toList(),
+                    List.of(ENABLE)).await();
+            return topic -> {
+                short error = found.get(topic).errorCode();
+                if (error == Errors.UNKNOWN_TOPIC_OR_PARTITION) return MISSING;
+                Refused.check(error, "topic " + topic, null);
+                return value(configs.get(topic)).equalsIgnoreCase("false") ? NOT_ENABLED : ENABLED;
+            };
         }
 
         /// Returns a warning about a dead-letter topic in this state, or null.
@@ -48,8 +62,8 @@ public final class DeadLetterSetup {
             if (topic.isEmpty()) return null;
             // The prefix is read from the group's coordinator, because any other broker may be down while the group can
             // still be described.
-            String ofName = flawOfName(admin, topic, () -> admin.groups().coordinator(group).nodeId());
-            return ofName != null ? ofName : TopicState.of(admin, topic).flaw(topic);
+            String ofName = nameCheck(admin, () -> admin.groups().coordinator(group).nodeId()).apply(topic);
+            return ofName != null ? ofName : TopicState.of(admin, List.of(topic)).apply(topic).flaw(topic);
         } catch (Refused refused) {
             return refused.code() != Errors.INVALID_TOPIC_EXCEPTION ? null
                     : "Failed jobs are discarded, because " + TOPIC + " is not a valid topic name.";
@@ -59,24 +73,34 @@ public final class DeadLetterSetup {
     /// Returns a warning if the topic's name lacks the prefix that brokers require of dead-letter topics, or else null.
     /// Blocks.
     public static String flawOfName(Admin admin, String topic) {
-        return topic.isBlank() ? null : flawOfName(admin, topic.strip(), () -> admin.describeCluster().brokers()
-                .stream().findFirst().orElseThrow(() -> new Unreachable("no broker is running")).brokerId());
+        return topic.isBlank() ? null : nameCheck(admin).apply(topic.strip());
     }
 
-    private static String flawOfName(Admin admin, String topic, IntSupplier broker) {
+    /// Reads the brokers' prefix once, and returns [#flawOfName] for any number of topics. Blocks.
+    public static UnaryOperator<String> nameCheck(Admin admin) {
+        return nameCheck(admin, () -> admin.describeCluster().brokers().stream().findFirst()
+                .orElseThrow(() -> new Unreachable("no broker is running")).brokerId());
+    }
+
+    private static UnaryOperator<String> nameCheck(Admin admin, IntSupplier broker) {
         try {
             String prefix = setting(admin, Admin.BROKER, Integer.toString(broker.getAsInt()), PREFIX);
-            return topic.startsWith(prefix) ? null : "Failed jobs are discarded, because the dead-letter topic " + topic
-                    + " does not begin with '" + prefix + "'. Choose another name, or set the brokers' " + PREFIX + ".";
+            return topic -> topic.startsWith(prefix) ? null
+                    : "Failed jobs are discarded, because the dead-letter topic " + topic + " does not begin with '"
+                            + prefix + "'. Choose another name, or set the brokers' " + PREFIX + ".";
         } catch (Refused | Unreachable e) {
             if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
-            return topic.startsWith(DEFAULT_PREFIX) ? null : "Failed jobs are discarded unless the dead-letter topic "
-                    + topic + " begins with the brokers' " + PREFIX + ", which is '" + DEFAULT_PREFIX + "' by default.";
+            return topic -> topic.startsWith(DEFAULT_PREFIX) ? null
+                    : "Failed jobs are discarded unless the dead-letter topic " + topic + " begins with the brokers' "
+                            + PREFIX + ", which is '" + DEFAULT_PREFIX + "' by default.";
         }
     }
 
     private static String setting(Admin admin, byte type, String name, String key) {
-        return admin.configs(type, name, List.of(key)).stream()
-                .map(each -> Objects.toString(each.value(), "").strip()).findFirst().orElse("");
+        return value(admin.configs(type, name, List.of(key)));
+    }
+
+    private static String value(List<DescribeConfigsResponse.Config> onlyOne) {
+        return onlyOne.stream().map(each -> Objects.toString(each.value(), "").strip()).findFirst().orElse("");
     }
 }

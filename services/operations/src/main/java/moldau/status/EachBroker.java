@@ -11,10 +11,13 @@ import java.util.function.Function;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
@@ -60,6 +63,15 @@ public final class EachBroker {
             });
         }
         return pages;
+    }
+
+    /// Describes the settings of all running brokers, in the order of their ids. Unlike the other methods, it waits for
+    /// the client's timeout, and keeps each broker's error.
+    ///
+    /// @param keys null for all settings
+    public static KeyedResults<Integer, List<DescribeConfigsResponse.Config>> settings(Admin admin, List<String> keys) {
+        var brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted().toList();
+        return new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, keys).await();
     }
 
     private static void unlessSilent(Runnable step) {

@@ -1,5 +1,7 @@
 package moldau.status;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,9 +11,10 @@ import java.util.function.ToIntFunction;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
-import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
@@ -24,58 +27,41 @@ public record GroupPosition(ListGroupsResponse.Group group, Map<TopicPartition, 
         Set<TopicPartition> covered, List<GroupDescription.Member> readers) {
     private static final String SHARE = "share";
 
-    /// Returns all groups that one broker coordinates. Blocks.
-    static List<GroupPosition> allAt(Admin admin, int broker) {
-        List<Groups.Progress> all = admin.groups().progressAt(broker);
-        Map<String, GroupDescription> active = admin.groups().describeAt(broker,
-                all.stream().map(Groups.Progress::group).filter(each -> !isEmpty(each)).toList());
-        var counts = LagScope.partitionCounts(admin,
-                active.values().stream().flatMap(each -> readers(each).stream()).toList());
-        return all.stream().map(each -> {
-            GroupDescription described = active.get(each.group().groupId());
-            ListGroupsResponse.Group group = each.group();
-            if (described != null && group.groupState().isEmpty()) group = group.withGroupState(described.state());
-            return described != null ? of(withoutBlanks(group), each.committed(), described, counts)
-                    : new GroupPosition(withoutBlanks(group), each.committed(), assignedToQueue(admin, group),
-                            List.of());
-        }).toList();
-    }
-
     /// Apache Kafka lists no state before 2.6. It lists no type before 3.8, where all groups are classic.
     public static ListGroupsResponse.Group withoutBlanks(ListGroupsResponse.Group group) {
         return group.withGroupState(group.groupState().isEmpty() ? "Unknown" : group.groupState())
                 .withGroupType(group.groupType().isEmpty() ? "classic" : group.groupType());
     }
 
-    private static Set<TopicPartition> assignedToQueue(Admin admin, ListGroupsResponse.Group group) {
-        if (!isQueue(group)) return Set.of();
-        try {
-            return ofQueue(admin, group.groupId()).covered;
-        } catch (Refused _) {
-            // The group may just have been deleted, which must not fail the listing of the other groups.
-            return Set.of();
-        }
-    }
-
     /// Fetches the committed offsets of a group that is no share group. Blocks.
     public static GroupPosition of(Admin admin, GroupDescription group) {
-        return of(ListGroupsResponse.Group.DEFAULT.withGroupId(group.group()), admin.groups().committed(group.group()),
-                group, LagScope.partitionCounts(admin, readers(group)));
+        return ofAll(admin, List.of(group)).get(group.group());
+    }
+
+    /// As [#of(Admin, GroupDescription)], for many groups at once.
+    public static KeyedResults<String, GroupPosition> ofAll(Admin admin, Collection<GroupDescription> groups) {
+        var byName = new LinkedHashMap<String, GroupDescription>();
+        for (GroupDescription each : groups) byName.put(each.group(), each);
+        var counts = LagScope.partitionCounts(admin, groups.stream().flatMap(each -> readers(each).stream()).toList());
+        return new BulkOffsets(admin.links()).committed(byName.keySet()).map((name, committed) ->
+                of(ListGroupsResponse.Group.DEFAULT.withGroupId(name), committed, byName.get(name), counts)).await();
     }
 
     /// Fetches the start offsets of a share group. Blocks.
     public static GroupPosition ofQueue(Admin admin, String name) {
-        Map<TopicPartition, ShareGroups.Standing> all = admin.groups().shares().offsets(name, null);
+        return ofQueue(ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE),
+                admin.groups().shares().offsets(name, null));
+    }
+
+    static GroupPosition ofQueue(ListGroupsResponse.Group group, Map<TopicPartition, ShareGroups.Standing> all) {
         var starts = new TreeMap<TopicPartition, Groups.Committed>();
         all.forEach((each, it) -> {
             if (it.start() >= 0) starts.put(each, new Groups.Committed(it.start(), it.leaderEpoch(), ""));
         });
-        return new GroupPosition(
-                ListGroupsResponse.Group.DEFAULT.withGroupId(name).withGroupType(SHARE), starts, all.keySet(),
-                List.of());
+        return new GroupPosition(group, starts, all.keySet(), List.of());
     }
 
-    private static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
+    static GroupPosition of(ListGroupsResponse.Group group, Map<TopicPartition, Groups.Committed> committed,
             GroupDescription described, ToIntFunction<String> partitionCounts) {
         List<GroupDescription.Member> readers = readers(described);
         return new GroupPosition(group, committed, LagScope.partitions(readers, partitionCounts), readers);

@@ -2,7 +2,6 @@ package moldau.status;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +10,6 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 
@@ -87,15 +85,8 @@ public final class GroupSurvey {
     }
 
     private AllGroupStats measure(Admin admin, List<Integer> brokers, List<Integer> coordinators) {
-        var groups = new HashMap<String, GroupPosition>();
-        boolean isWhole = true;
-        for (int broker : coordinators) {
-            try {
-                for (GroupPosition each : GroupPosition.allAt(admin, broker)) groups.put(each.name(), each);
-            } catch (Unreachable _) {
-                isWhole = false;
-            }
-        }
+        var coordinated = CoordinatedGroups.at(admin, coordinators);
+        Map<String, GroupPosition> groups = coordinated.positions();
         Map<TopicPartition, Long> ends = LagCount.ends(admin, groups.values());
         long sinceMs = System.currentTimeMillis() - beforeMs;
         beforeMs += sinceMs;
@@ -109,7 +100,7 @@ public final class GroupSurvey {
                 LagTotal.of(lags.get(each.name()).stream().map(ages::timed).toList()), readPerSecond(each, sinceMs)))
                 .toList();
         before = groups;
-        return new AllGroupStats(all, isWhole);
+        return new AllGroupStats(all, !coordinated.isPartial());
     }
 
     private double readPerSecond(GroupPosition group, long sinceMs) {

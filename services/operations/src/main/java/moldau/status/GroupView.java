@@ -6,13 +6,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
-import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -80,22 +76,13 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         var known = new HashMap<String, Row>();
         if (before != null) for (Row each : before.groups) known.put(each.name, each);
         long now = System.currentTimeMillis();
-        var groups = new TreeMap<String, GroupPosition>();
         List<Integer> brokers = outage.responding(topics.brokers());
         MetadataResponse.Topic offsets = topics.topic(OFFSETS_TOPIC);
         boolean isPartial = offsets == null ? !outage.silent().isEmpty()
                 : TopicView.led(List.of(offsets), outage).size() < offsets.partitions().size();
-        for (int broker : brokers) {
-            try {
-                for (GroupPosition each : GroupPosition.allAt(admin, broker)) groups.put(each.name(), each);
-            } catch (Unreachable e) {
-                if (e.isInterruption()) throw e;
-                isPartial = true;
-            } catch (Refused e) {
-                if (!Errors.retriable(e.code())) throw e;
-                isPartial = true;
-            }
-        }
+        var coordinated = CoordinatedGroups.at(admin, brokers);
+        Map<String, GroupPosition> groups = coordinated.positions();
+        isPartial |= coordinated.isPartial();
         boolean isWhole = before != null || groups.size() <= MANY;
         Map<TopicPartition, Long> ends = topics.isWhole() ? topics.ends() : LagCount.ends(admin, groups.values());
         Map<String, List<PartitionLag>> lags = LagCount.of(admin, groups.values(), ends);

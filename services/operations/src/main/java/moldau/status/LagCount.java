@@ -2,25 +2,17 @@ package moldau.status;
 
 import static moldau.status.PartitionLag.UNKNOWN;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
-import moldau.client.Refused;
-import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
-import moldau.wire.Errors;
-import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.MetadataResponse;
 
 /// Computes a group's lag, so that commands, console, metrics and warnings share one definition.
@@ -35,9 +27,6 @@ import moldau.wire.message.MetadataResponse;
 ///
 /// The methods block on requests to the brokers.
 public final class LagCount {
-    private static final String RESET = "share.auto.offset.reset";
-    private static final String BY_DURATION = "by_duration:";
-
     private LagCount() {}
 
     /// Returns the lag of one group in each of its partitions.
@@ -51,7 +40,7 @@ public final class LagCount {
     }
 
     /// Returns the lags by the groups' names, in the order of `groups`.
-    static Map<String, List<PartitionLag>> of(
+    public static Map<String, List<PartitionLag>> of(
             Admin admin, Collection<GroupPosition> groups, Map<TopicPartition, Long> givenEnds) {
         Map<TopicPartition, Long> ends = notOlderThanOffsets(admin, groups, givenEnds);
         var behind = new HashSet<TopicPartition>();
@@ -59,10 +48,12 @@ public final class LagCount {
         Map<TopicPartition, Long> starts = LeaderOffsets.of(admin, behind, Admin.EARLIEST);
         MemberFetches fetches = fetches(admin, groups, starts, ends);
         var lags = new LinkedHashMap<String, List<PartitionLag>>();
+        var ofQueues = new LinkedHashMap<String, List<PartitionLag>>();
         for (GroupPosition group : groups) {
-            List<PartitionLag> ofLog = byOffsets(group, fetches, starts, ends);
-            lags.put(group.name(), group.isQueue() ? ofQueue(admin, group.name(), ofLog) : ofLog);
+            lags.put(group.name(), byOffsets(group, fetches, starts, ends));
+            if (group.isQueue()) ofQueues.put(group.name(), lags.get(group.name()));
         }
+        lags.putAll(QueueLags.of(admin, ofQueues));
         return lags;
     }
 
@@ -117,59 +108,9 @@ public final class LagCount {
                 ends.getOrDefault(each, UNKNOWN))).toList();
     }
 
-    private static PartitionLag counted(PartitionLag lag, long records, long notDue, long behindMs) {
-        return new PartitionLag(lag.partition(), lag.offset(), lag.next(), lag.end(), records, notDue,
-                records == 0 ? 0 : behindMs, UNKNOWN);
-    }
-
     /// Turns the result of [#byOffsets] into the lag of a share group.
     public static List<PartitionLag> ofQueue(Admin admin, String group, List<PartitionLag> ofLog) {
-        var behind = ofLog.stream().filter(each -> each.records() > 0).map(PartitionLag::partition).toList();
-        if (behind.isEmpty()) return ofLog;
-        try {
-            var unfinished = admin.groups().shares().offsets(group, behind);
-            var due = admin.groups().shares().dueJobs(group, behind);
-            Map<TopicPartition, Long> firsts = firstOffsets(admin, group,
-                    ofLog.stream().filter(each -> each.records() > 0 && each.offset() < 0).toList());
-            return ofLog.stream().map(each -> each.records() <= 0 ? each
-                    : each.offset() < 0 ? from(firsts.get(each.partition()), each)
-                    : ofQueue(each, unfinished.get(each.partition()), due.get(each.partition()))).toList();
-        } catch (Refused | Unreachable e) {
-            if (e instanceof Unreachable silent && silent.isInterruption()) throw e;
-            return ofLog.stream().map(each -> each.records() <= 0 ? each : counted(each, UNKNOWN, 0, UNKNOWN)).toList();
-        }
-    }
-
-    private static PartitionLag ofQueue(
-            PartitionLag lag, ShareGroups.Standing unfinished, DescribeShareGroupOffsetsResponse.Partition due) {
-        boolean hasFailed = unfinished == null || due != null && due.errorCode() != Errors.NONE;
-        if (hasFailed) return counted(lag, UNKNOWN, 0, UNKNOWN);
-        if (due != null && due.dueJobs() >= 0) return counted(lag, due.dueJobs(), due.waitingJobs(), due.oldestDueMs());
-        return counted(lag, Math.min(lag.records(), unfinished.lag()), 0, UNKNOWN);
-    }
-
-    /// Returns the offsets that `share.auto.offset.reset` would select in partitions without a start offset. The result
-    /// is empty if the caller may not describe the group's configs.
-    private static Map<TopicPartition, Long> firstOffsets(Admin admin, String group, List<PartitionLag> unstarted) {
-        if (unstarted.isEmpty()) return Map.of();
-        var configs = admin.configs(Admin.GROUP, List.of(group), List.of(RESET)).getOrDefault(group, List.of());
-        if (configs.isEmpty()) return Map.of();
-        String reset = configs.getFirst().value().strip().toLowerCase(Locale.ROOT);
-        var firsts = new HashMap<TopicPartition, Long>();
-        unstarted.forEach(each -> firsts.put(each.partition(), reset.equals("earliest") ? each.next() : each.end()));
-        if (!reset.startsWith(BY_DURATION)) return firsts;
-        long backMs = TimeUnit.MILLISECONDS.convert(Duration.parse(reset.substring(BY_DURATION.length())));
-        admin.offsets(firsts.keySet(), Math.max(0, System.currentTimeMillis() - backMs)).forEach((each, offset) -> {
-            if (offset >= 0) firsts.merge(each, offset, Math::min);
-        });
-        return firsts;
-    }
-
-    /// Recomputes the lag from the offset `first`. If `first` is null, the lag is unknown.
-    private static PartitionLag from(Long first, PartitionLag lag) {
-        if (first == null) return counted(lag, UNKNOWN, 0, UNKNOWN);
-        var moved = new PartitionLag(lag.partition(), lag.offset(), first, lag.end(), UNKNOWN, 0, UNKNOWN, UNKNOWN);
-        return counted(moved, lag.end() - first, 0, UNKNOWN);
+        return QueueLags.of(admin, Map.of(group, ofLog)).get(group);
     }
 
     /// Returns the end offsets of all partitions that have a leader, in the topics that the groups read.

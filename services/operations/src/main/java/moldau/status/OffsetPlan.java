@@ -2,16 +2,22 @@ package moldau.status;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import moldau.base.Saturating;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.client.net.TimeLookup;
 
 /// A reset of one group's offsets: where the group is, and where it would go. Nothing changes before [#apply]. No new
@@ -43,10 +49,17 @@ public final class OffsetPlan {
     private final boolean isShared;
     private final SortedMap<TopicPartition, Long> planned = new TreeMap<>();
     private final SortedSet<TopicPartition> withoutRecordAtTime = new TreeSet<>();
+    private final Supplier<Map<TopicPartition, Groups.Committed>> committed;
     private SortedMap<TopicPartition, Long> current;
 
     /// @param isShared whether it is a share group
     public OffsetPlan(Admin admin, String group, boolean isShared) {
+        this(admin, group, isShared, () -> committed(admin, List.of(group), isShared).get(group));
+    }
+
+    private OffsetPlan(
+            Admin admin, String group, boolean isShared, Supplier<Map<TopicPartition, Groups.Committed>> committed) {
+        this.committed = committed;
         this.admin = admin;
         this.group = group;
         this.isShared = isShared;
@@ -58,6 +71,20 @@ public final class OffsetPlan {
         return new OffsetPlan(admin, group, admin.groups().shares().find(group) != null);
     }
 
+    /// Creates a plan for each of many groups, and reads their offsets together.
+    public static Map<String, OffsetPlan> ofAll(Admin admin, Collection<String> groups, boolean isShared) {
+        var committed = committed(admin, groups, isShared);
+        var plans = new LinkedHashMap<String, OffsetPlan>();
+        for (String each : groups) plans.put(each, new OffsetPlan(admin, each, isShared, () -> committed.get(each)));
+        return plans;
+    }
+
+    private static KeyedResults<String, SortedMap<TopicPartition, Groups.Committed>> committed(
+            Admin admin, Collection<String> groups, boolean isShared) {
+        return isShared ? new BulkShareOffsets(admin.links()).starts(groups).await()
+                : new BulkOffsets(admin.links()).committed(groups).await();
+    }
+
     public boolean isShared() {
         return isShared;
     }
@@ -65,9 +92,8 @@ public final class OffsetPlan {
     /// The group's committed offsets, or the start offsets of a share group, as of the first call.
     public SortedMap<TopicPartition, Long> current() {
         if (current == null) {
-            Groups groups = admin.groups();
             var found = new TreeMap<TopicPartition, Long>();
-            (isShared ? groups.shares().starts(group) : groups.committed(group)).forEach((each, at) -> {
+            committed.get().forEach((each, at) -> {
                 if (at.offset() >= 0) found.put(each, at.offset());
             });
             current = Collections.unmodifiableSortedMap(found);
@@ -83,6 +109,15 @@ public final class OffsetPlan {
     }
 
     public OffsetPlan move(Map<TopicPartition, ? extends Target> targets) {
+        moveAll(admin, Map.of(this, targets));
+        return this;
+    }
+
+    /// Plans the targets of many groups, and looks up each partition once. If one group's target in a partition is a
+    /// time, all groups must have that target there.
+    public static void moveAll(Admin admin, Map<OffsetPlan, ? extends Map<TopicPartition, ? extends Target>> moves) {
+        var targets = new TreeMap<TopicPartition, Target>();
+        moves.values().forEach(targets::putAll);
         Map<TopicPartition, Long> starts = admin.offsets(targets.keySet(), Admin.EARLIEST);
         // The ends are read before the times, so that a record which arrives in between is not skipped.
         Map<TopicPartition, Long> ends = admin.offsets(targets.keySet(), Admin.LATEST);
@@ -91,10 +126,17 @@ public final class OffsetPlan {
             // To a broker, a negative timestamp is a code, such as the one for the end of the log.
             if (target instanceof Target.Time(long ms)) times.put(each, Math.max(0, ms));
         });
-        Map<TopicPartition, Long> atTimes = TimeLookup.allFirstOffsets(admin, times, ends);
+        var found = new LogOffsets(starts, ends, TimeLookup.allFirstOffsets(admin, times, ends));
+        moves.forEach((plan, its) -> plan.move(its, found));
+    }
+
+    private record LogOffsets(
+            Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends, Map<TopicPartition, Long> atTimes) {}
+
+    private void move(Map<TopicPartition, ? extends Target> targets, LogOffsets log) {
         targets.forEach((each, target) -> {
-            long start = starts.get(each);
-            long end = ends.get(each);
+            long start = log.starts.get(each);
+            long end = log.ends.get(each);
             long wanted = switch (target) {
                 case Target.AfterStart(long records) -> Saturating.plus(start, records);
                 case Target.BeforeEnd(long records) -> Saturating.minus(end, records);
@@ -102,14 +144,13 @@ public final class OffsetPlan {
                 case Target.Shift(long records) -> Saturating.plus(current().getOrDefault(each, end), records);
                 case Target.Current _ -> current().getOrDefault(each, end);
                 case Target.Time _ -> {
-                    long found = atTimes.get(each);
+                    long found = log.atTimes.get(each);
                     if (found < 0) withoutRecordAtTime.add(each);
                     yield found < 0 ? end : found;
                 }
             };
             planned.put(each, target instanceof Target.Current ? wanted : Math.max(start, Math.min(wanted, end)));
         });
-        return this;
     }
 
     /// The new offsets.
@@ -126,8 +167,19 @@ public final class OffsetPlan {
     ///
     /// @throws Refused if the group has members, or any partition was refused
     public void apply() {
-        if (planned.isEmpty()) return;
-        if (!isShared) admin.groups().commit(group, planned);
-        else for (Refused each : admin.groups().shares().alterOffsets(group, planned).values()) throw each;
+        applyAll(admin, List.of(this));
+    }
+
+    /// Sets the new offsets of many groups at once, and then throws the first refusal.
+    public static void applyAll(Admin admin, Collection<OffsetPlan> plans) {
+        var commits = new TreeMap<String, Map<TopicPartition, Long>>();
+        var starts = new TreeMap<String, Map<TopicPartition, Long>>();
+        for (OffsetPlan each : plans) {
+            if (!each.planned.isEmpty()) (each.isShared ? starts : commits).put(each.group, each.planned);
+        }
+        new BulkOffsets(admin.links()).commit(commits).await().all();
+        for (var refusals : new BulkShareOffsets(admin.links()).alterOffsets(starts).await().all().values()) {
+            for (Refused each : refusals.values()) throw each;
+        }
     }
 }

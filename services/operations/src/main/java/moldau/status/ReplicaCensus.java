@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.message.MetadataResponse;
 
 /// Which brokers hold and lead each partition at one moment.
@@ -49,14 +50,16 @@ public record ReplicaCensus(
     public static Map<TopicPartition, Map<Integer, Long>> sizes(Admin admin, Set<TopicPartition> wanted) {
         var sizes = new HashMap<TopicPartition, Map<Integer, Long>>();
         if (wanted.isEmpty()) return sizes;
-        for (MetadataResponse.Broker broker : admin.links().metadata(List.of(), false).brokers()) {
-            for (var dir : admin.replicas().logDirs(broker.nodeId())) {
+        var brokers = admin.links().metadata(List.of(), false).brokers().stream().map(each -> each.nodeId()).toList();
+        var logDirs = new BulkLogDirs(admin.links()).describe(brokers).await();
+        for (int broker : brokers) {
+            for (var dir : logDirs.get(broker)) {
                 for (var topic : dir.topics()) {
                     for (var each : topic.partitions()) {
                         var partition = new TopicPartition(topic.name(), each.partitionIndex());
                         if (!wanted.contains(partition)) continue;
                         sizes.computeIfAbsent(partition, _ -> new HashMap<>())
-                                .merge(broker.nodeId(), each.partitionSize(), Math::max);
+                                .merge(broker, each.partitionSize(), Math::max);
                     }
                 }
             }

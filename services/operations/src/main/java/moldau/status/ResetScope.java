@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.status.OffsetPlan.Target;
 
 /// The partitions that a reset of offsets applies to. `moldau group reset` and the console both choose them here.
@@ -19,7 +20,7 @@ public record ResetScope(List<String> topics, List<Integer> numbers) {
     public Set<TopicPartition> partitions(Admin admin, Set<TopicPartition> committed, Target target) {
         if (topics.isEmpty() && (numbers.isEmpty() || committed.isEmpty())) return committed;
         var chosen = new TreeSet<TopicPartition>();
-        if (numbers.isEmpty()) topics.forEach(each -> chosen.addAll(admin.partitions(each)));
+        if (numbers.isEmpty()) chosen.addAll(new BulkTopics(admin.links()).allPartitions(topics));
         else chosen.addAll(numbered(admin, onlyTopic(committed)));
         return target instanceof Target.Shift ? withOffsets(chosen, committed) : chosen;
     }

@@ -67,8 +67,9 @@ public final class Retention {
         for (TopicPartition each : behind) if (found.get(each.topic()).bytes >= 0) bounded.add(each);
         if (bounded.isEmpty()) return;
         starts.putAll(LeaderOffsets.of(admin, bounded, Admin.EARLIEST));
+        var logDirs = TopicView.logDirs(admin, brokers);
         for (int broker : brokers) {
-            for (DescribeLogDirsResponse.LogDir dir : TopicView.logDirs(admin, broker)) {
+            for (DescribeLogDirsResponse.LogDir dir : logDirs.get(broker)) {
                 for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
                     for (DescribeLogDirsResponse.Partition each : topic.partitions()) {
                         sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()),

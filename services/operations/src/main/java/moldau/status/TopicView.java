@@ -1,13 +1,14 @@
 package moldau.status;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -116,8 +117,9 @@ public record TopicView(
             }
         }
         var sizes = new HashMap<String, Size>();
+        var logDirs = logDirs(admin, brokers);
         for (int broker : brokers) {
-            for (DescribeLogDirsResponse.LogDir dir : logDirs(admin, broker)) {
+            for (DescribeLogDirsResponse.LogDir dir : logDirs.get(broker)) {
                 for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
                     for (DescribeLogDirsResponse.Partition each : topic.partitions()) {
                         var at = new TopicPartition(topic.name(), each.partitionIndex());
@@ -137,18 +139,16 @@ public record TopicView(
         return cluster.brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
     }
 
-    /// Returns a broker's log directories, or an empty list if it does not respond or the caller may not describe the
-    /// cluster.
-    public static List<DescribeLogDirsResponse.LogDir> logDirs(Admin admin, int broker) {
-        try {
-            return admin.replicas().logDirs(broker);
-        } catch (Refused e) {
-            if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return List.of();
-            throw e;
-        } catch (Unreachable e) {
-            if (e.isInterruption()) throw e;
-            return List.of();
-        }
+    /// Returns the log directories of each broker. It has none if it does not respond, or if the caller may not
+    /// describe the cluster.
+    public static Map<Integer, List<DescribeLogDirsResponse.LogDir>> logDirs(Admin admin, Collection<Integer> brokers) {
+        var results = new BulkLogDirs(admin.links()).describe(brokers).await();
+        var found = new HashMap<>(results.successes());
+        results.failures().forEach((broker, why) -> {
+            if (why instanceof Refused it && it.code() != Errors.CLUSTER_AUTHORIZATION_FAILED) throw it;
+            found.put(broker, List.of());
+        });
+        return found;
     }
 
     public MetadataResponse.Topic topic(String name) {

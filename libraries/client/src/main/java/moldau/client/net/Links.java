@@ -608,11 +608,17 @@ public final class Links implements AutoCloseable {
 
     /// The apis and versions a broker offers. Blocks.
     public Map<Api, ApiVersionsResponse.ApiVersion> versions(Endpoint at) {
+        return await(askVersions(at));
+    }
+
+    /// As [#versions], without waiting.
+    public CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> askVersions(Endpoint at) {
         // Any request makes the link ask first; a cluster is described by controllers, too.
-        await(ask(at, DescribeClusterRequest.DEFAULT));
-        CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> found = failure.future();
-        loop.insist(() -> found.complete(link(at, "").link.versions()));
-        return await(found);
+        return ask(at, DescribeClusterRequest.DEFAULT).thenCompose(_ -> {
+            CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> found = failure.future();
+            loop.insist(() -> found.complete(link(at, "").link.versions()));
+            return found;
+        });
     }
 
     @Override

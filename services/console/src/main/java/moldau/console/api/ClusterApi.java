@@ -25,7 +25,6 @@ import moldau.status.Warning;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.MetadataResponse;
 import tools.jackson.core.JsonGenerator;
@@ -185,12 +184,12 @@ final class ClusterApi {
         }
         var shares = new HashMap<Integer, Share>();
         List<Integer> asked = withDisks ? views.outage().responding(view.brokers()) : List.of();
+        var logDirs = TopicView.logDirs(cluster.admin(), asked);
         for (DescribeClusterResponse.Broker broker : view.cluster().brokers()) {
             int id = broker.brokerId();
             long used = 0;
             long total = 0;
-            for (var dir : asked.contains(id) ? TopicView.logDirs(cluster.admin(), id)
-                    : List.<DescribeLogDirsResponse.LogDir>of()) {
+            for (var dir : logDirs.getOrDefault(id, List.of())) {
                 if (dir.totalBytes() < 0) continue;
                 total += dir.totalBytes();
                 used += dir.totalBytes() - dir.usableBytes();

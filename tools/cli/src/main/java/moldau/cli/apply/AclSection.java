@@ -126,7 +126,7 @@ final class AclSection implements FileSection {
         // New ACLs come first, so that a client whose ACL is replaced is never without one.
         return Stream.concat(steps("+", missing, some -> Rules.add(links, some)),
                         steps("-", surplus, some -> Rules.remove(links, some.stream().map(Rules::only).toList())))
-                .map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
+                .map(each -> each.checkedBy(draft::checkMayAlter)).toList();
     }
 
     private List<Acl> surplus(PlanDraft draft, Set<Acl> existing) {

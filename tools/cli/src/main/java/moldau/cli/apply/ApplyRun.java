@@ -13,7 +13,6 @@ import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.client.net.Wait;
 import moldau.registry.rule.RegistryError;
-import moldau.wire.Errors;
 
 /// Applies a file once: plans, has the cluster validate every step, makes the changes, and reads the result back.
 ///
@@ -113,8 +112,10 @@ final class ApplyRun {
             } catch (Refused | Unreachable | RegistryError e) {
                 // Another client may have made the same change concurrently. The final verification checks that.
                 if (ClusterRefusals.isRace(e)) continue;
-                throw unfinished(plan.get(i).problem(e).text(file.name()) + " (after " + size(plan.subList(0, i))
-                        + " of " + size(plan) + " changes)").causedBy(e);
+                int made = size(plan.subList(0, i))
+                        + size(plan.stream().skip(i).filter(each -> each.isMadeEarly().getAsBoolean()).toList());
+                throw unfinished(plan.get(i).problem(e).text(file.name()) + " (after " + made + " of " + size(plan)
+                        + " changes)").causedBy(e);
             }
         }
     }
@@ -127,7 +128,7 @@ final class ApplyRun {
                 action.run();
                 return;
             } catch (Refused e) {
-                if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED || !wait.again()) throw e;
+                if (!ClusterRefusals.isThrottling(e) || !wait.again()) throw e;
                 wait.pause(e.throttleTimeMs());
             }
         }

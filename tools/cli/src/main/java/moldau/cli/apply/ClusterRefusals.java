@@ -29,6 +29,10 @@ final class ClusterRefusals {
                         Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.RESOURCE_NOT_FOUND);
     }
 
+    static boolean isThrottling(Throwable refusal) {
+        return hasCode(refusal, Errors.THROTTLING_QUOTA_EXCEEDED);
+    }
+
     /// Whether a retry may succeed, for example after more nodes have started.
     static boolean isTemporary(Throwable refusal) {
         return switch (refusal) {

@@ -2,8 +2,11 @@ package moldau.cli.apply;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import moldau.broker.config.ShareGroupSettings;
-import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.status.DeadLetterSetup;
@@ -11,8 +14,25 @@ import moldau.status.DeadLetterSetup.TopicState;
 import moldau.wire.Errors;
 
 /// Checks that each queue can write its dead letters once the whole plan is carried out.
-record DeadLetterCheck(PlanDraft draft) {
+final class DeadLetterCheck {
     private static final String CREATES = ShareGroupSettings.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE.key();
+
+    private final PlanDraft draft;
+    private final UnaryOperator<String> flawOfName;
+    private final Function<String, TopicState> stateNow;
+
+    /// Looks up all dead-letter topics that the file's groups have, or will have.
+    DeadLetterCheck(PlanDraft draft) {
+        this.draft = draft;
+        var topics = new TreeSet<String>();
+        draft.groups.forEach((group, settings) -> {
+            String next = settings.value(DeadLetterSetup.TOPIC).strip();
+            if (!next.isEmpty()) topics.addAll(List.of(next, topicNow(group)));
+        });
+        topics.remove("");
+        this.flawOfName = topics.isEmpty() ? _ -> null : DeadLetterSetup.nameCheck(draft.cluster.admin());
+        this.stateNow = TopicState.of(draft.cluster.admin(), topics);
+    }
 
     /// Warns of each queue that will discard its failed jobs, and returns a loss for each that keeps them today.
     List<FileProblem> losses() {
@@ -50,7 +70,7 @@ record DeadLetterCheck(PlanDraft draft) {
     }
 
     private String flaw(String topic) {
-        if (DeadLetterSetup.flawOfName(draft.cluster.admin(), topic) instanceof String flaw) return flaw;
+        if (flawOfName.apply(topic) instanceof String flaw) return flaw;
         TopicState state = stateAfterPlan(topic);
         boolean isCreated = state == TopicState.MISSING && "true".equals(draft.brokerSettings().get(CREATES));
         return isCreated ? null : state.flaw(topic);
@@ -59,14 +79,23 @@ record DeadLetterCheck(PlanDraft draft) {
     private TopicState stateAfterPlan(String topic) {
         if (draft.deletedTopics.contains(topic)) return TopicState.MISSING;
         WantedSettings listed = draft.topics.get(topic);
-        if (listed == null) return TopicState.of(draft.cluster.admin(), topic);
+        if (listed == null) return stateNow.apply(topic);
         return Boolean.parseBoolean(listed.value(DeadLetterSetup.ENABLE)) ? TopicState.ENABLED : TopicState.NOT_ENABLED;
     }
 
     /// A change of the dead-letter topic itself is a loss of that topic's step.
     private boolean leavesWorkingTopic(String group, String next) {
-        Admin admin = draft.cluster.admin();
-        String now = GroupSection.ownSettings(admin, group).getOrDefault(DeadLetterSetup.TOPIC, "").strip();
-        return !now.isEmpty() && !now.equals(next) && DeadLetterSetup.flaw(admin, group) == null;
+        String now = topicNow(group);
+        if (now.isEmpty() || now.equals(next) || flawOfName.apply(now) != null) return false;
+        try {
+            return stateNow.apply(now) == TopicState.ENABLED;
+        } catch (Refused e) {
+            // A topic that the user may not describe may well be working.
+            return e.code() != Errors.INVALID_TOPIC_EXCEPTION;
+        }
+    }
+
+    private String topicNow(String group) {
+        return draft.groupsBefore.getOrDefault(group, Map.of()).getOrDefault(DeadLetterSetup.TOPIC, "").strip();
     }
 }

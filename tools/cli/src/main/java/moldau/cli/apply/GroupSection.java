@@ -1,6 +1,7 @@
 package moldau.cli.apply;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +13,11 @@ import moldau.backup.Inventory;
 import moldau.broker.config.ConfigSource;
 import moldau.client.Admin;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.registry.json.PlainJson;
 import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.message.DescribeConfigsResponse;
 
 /// The section `groups`: the settings of queues and other groups. Their offsets are never touched.
 final class GroupSection implements FileSection {
@@ -36,7 +40,7 @@ final class GroupSection implements FileSection {
         TargetCluster cluster = draft.cluster;
         Map<String, Map<String, String>> existing = !draft.prunes ? new TreeMap<>()
                 : read(cluster, name -> draft.owned.hasName(name) && !groups.containsKey(name));
-        groups.keySet().forEach(name -> existing.put(name, ownSettings(cluster.admin(), name)));
+        existing.putAll(ownSettings(cluster.admin(), groups.keySet()).all());
         existing.values().removeIf(Map::isEmpty);
         var wanted = new LinkedHashMap<>(groups);
         for (String name : existing.keySet()) {
@@ -44,9 +48,12 @@ final class GroupSection implements FileSection {
             wanted.putIfAbsent(name, new WantedSettings(SettingsOwner.GROUP, unlisted));
         }
         draft.groups.putAll(wanted);
+        draft.groupsBefore.putAll(existing);
+        var changes = new SettingsChanges(cluster.admin(), SettingsOwner.GROUP, wanted.keySet().stream()
+                .filter(name -> wanted.get(name).differsFrom(existing.getOrDefault(name, Map.of()))).toList());
         var plan = new ArrayList<PlannedChange>();
         wanted.forEach((name, settings) ->
-                settings.plan(cluster, existing.getOrDefault(name, Map.of())).ifPresent(plan::add));
+                settings.plan(cluster, existing.getOrDefault(name, Map.of()), changes).ifPresent(plan::add));
         if (plan.stream().allMatch(each -> each.losses().isEmpty())) return plan;
 
         // A group that does not exist yet has no queued records, so changing its settings cannot lose data.
@@ -58,15 +65,21 @@ final class GroupSection implements FileSection {
     /// Returns the groups that have settings of their own, as far as the user may see them.
     static Map<String, Map<String, String>> read(TargetCluster cluster, Predicate<String> isWanted) {
         var found = new TreeMap<String, Map<String, String>>();
-        for (String name : configuredNames(cluster).stream().filter(isWanted).toList()) {
-            cluster.unlessDenied("group " + name + " is left out", () -> ownSettings(cluster.admin(), name))
+        List<String> names = configuredNames(cluster).stream().filter(isWanted).toList();
+        var described = ownSettings(cluster.admin(), names);
+        for (String name : names) {
+            cluster.unlessDenied("group " + name + " is left out", () -> described.get(name))
                     .filter(own -> !own.isEmpty()).ifPresent(own -> found.put(name, own));
         }
         return found;
     }
 
-    static Map<String, String> ownSettings(Admin admin, String group) {
-        return CarriedSettings.values(admin.configs(Admin.GROUP, group, null).stream()
+    private static KeyedResults<String, Map<String, String>> ownSettings(Admin admin, Collection<String> groups) {
+        return new BulkConfigs(admin.links()).describe(Admin.GROUP, groups, null).map((_, all) -> own(all)).await();
+    }
+
+    private static Map<String, String> own(List<DescribeConfigsResponse.Config> configs) {
+        return CarriedSettings.values(configs.stream()
                 .filter(each -> each.configSource() == ConfigSource.GROUP.code())
                 .filter(each -> !SettingsOwner.isAutomatic(each.name())).toList());
     }

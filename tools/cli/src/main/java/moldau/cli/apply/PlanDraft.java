@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import moldau.client.Refused;
 import moldau.state.cluster.Acl;
 import moldau.status.AnyBroker;
+import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
+import moldau.wire.acl.AclOperation;
 
 /// One comparison of a file with a cluster. Each section notes here what the cluster will have afterwards, for the
 /// checks that need more than one section.
@@ -25,6 +28,8 @@ final class PlanDraft {
     /// The topics and groups whose own settings will be exactly these.
     final Map<String, WantedSettings> topics = new HashMap<>();
     final Map<String, WantedSettings> groups = new TreeMap<>();
+    /// The own settings that those groups have now.
+    final Map<String, Map<String, String>> groupsBefore = new HashMap<>();
     final Set<String> deletedTopics = new HashSet<>();
     final Set<String> deletedUsers = new HashSet<>();
     final List<Credential> removedCredentials = new ArrayList<>();
@@ -32,6 +37,7 @@ final class PlanDraft {
     AclChange acls;
 
     private Map<String, String> brokerSettings;
+    private Boolean mayAlter;
 
     PlanDraft(TargetCluster cluster, Ownership owned, boolean prunes) {
         this.cluster = cluster;
@@ -41,6 +47,14 @@ final class PlanDraft {
 
     void warn(String text) {
         cluster.warnings().accept(text);
+    }
+
+    /// Checks for the `Alter` permission on the cluster, because requests that change users and ACLs have no
+    /// validate-only mode.
+    void checkMayAlter() {
+        if (mayAlter == null) mayAlter = cluster.may(AclOperation.ALTER);
+        if (mayAlter) return;
+        throw new Refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "users and ACLs", "they need Alter on the cluster");
     }
 
     /// Returns the settings of one broker, or none if the user may not read them.

@@ -2,6 +2,7 @@ package moldau.cli.apply;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /// One step of a plan.
@@ -9,29 +10,21 @@ import java.util.stream.Stream;
 /// @param at the part of the file that asks for it
 /// @param lines what the plan shows, each beginning with `+`, `~` or `-`
 /// @param check has the cluster validate the step without carrying it out
+/// @param isMadeEarly whether its [ChangeBatch] has carried it out together with an earlier step
 /// @param losses each way in which the step deletes data
 /// @param isVerifiable false if the cluster does not show the result, so that every plan has the step again
-record PlannedChange(YamlValue at, List<String> lines, Runnable check, Runnable action, List<FileProblem> losses,
-        boolean isVerifiable) {
-    /// A request that the cluster can also just validate.
-    interface Validatable {
-        void send(boolean validateOnly);
-    }
-
+record PlannedChange(YamlValue at, List<String> lines, Runnable check, Runnable action, BooleanSupplier isMadeEarly,
+        List<FileProblem> losses, boolean isVerifiable) {
     static PlannedChange of(YamlValue at, List<String> lines, Runnable action) {
-        return new PlannedChange(at, lines, () -> { }, action, List.of(), true);
-    }
-
-    static PlannedChange validated(YamlValue at, List<String> lines, Validatable request) {
-        return of(at, lines, () -> request.send(false)).checkedBy(() -> request.send(true));
+        return new PlannedChange(at, lines, () -> { }, action, () -> false, List.of(), true);
     }
 
     PlannedChange checkedBy(Runnable other) {
-        return new PlannedChange(at, lines, other, action, losses, isVerifiable);
+        return new PlannedChange(at, lines, other, action, isMadeEarly, losses, isVerifiable);
     }
 
     PlannedChange losing(List<FileProblem> others) {
-        return new PlannedChange(at, lines, check, action, others, isVerifiable);
+        return new PlannedChange(at, lines, check, action, isMadeEarly, others, isVerifiable);
     }
 
     PlannedChange losing(String what) {
@@ -39,7 +32,7 @@ record PlannedChange(YamlValue at, List<String> lines, Runnable check, Runnable 
     }
 
     PlannedChange unverifiable() {
-        return new PlannedChange(at, lines, check, action, losses, false);
+        return new PlannedChange(at, lines, check, action, isMadeEarly, losses, false);
     }
 
     /// Attributes an error to the line of the setting that its message names, or else to the line of this step.

@@ -11,11 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.backup.ClusterState;
 import moldau.cli.quota.QuotaCommand;
-import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.BulkUsers;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.AlterClientQuotasResponse;
 
 /// The section `quotas`.
 final class QuotaSection implements FileSection {
@@ -77,16 +76,19 @@ final class QuotaSection implements FileSection {
         var wanted = new LinkedHashMap<>(quotas);
         existing.keySet().stream().filter(each -> draft.prunes && draft.owned.hasQuota(each))
                 .forEach(each -> wanted.putIfAbsent(each, new Declared(section, Map.of())));
+        var batch = new ChangeBatch<Map<String, String>, AlterClientQuotasRequest.Entry, Void>((all, validateOnly) ->
+                new BulkUsers(cluster.admin().links()).alterQuotas(all, validateOnly).checkedBy((entity, row) ->
+                        Refused.check(row.errorCode(), "quota of " + text(entity), row.errorMessage())));
         var plan = new ArrayList<PlannedChange>();
         wanted.forEach((entity, it) -> {
             Map<String, Double> now = existing.getOrDefault(entity, Map.of());
-            if (!now.equals(it.limits)) plan.add(change(cluster.admin(), entity, now, it));
+            if (!now.equals(it.limits)) plan.add(change(batch, entity, now, it));
         });
         return plan;
     }
 
-    private static PlannedChange change(
-            Admin admin, Map<String, String> entity, Map<String, Double> now, Declared wanted) {
+    private static PlannedChange change(ChangeBatch<Map<String, String>, AlterClientQuotasRequest.Entry, Void> batch,
+            Map<String, String> entity, Map<String, Double> now, Declared wanted) {
         var lines = new ArrayList<String>();
         var operations = new ArrayList<AlterClientQuotasRequest.Operation>();
         String subject = "quota of " + text(entity);
@@ -104,11 +106,7 @@ final class QuotaSection implements FileSection {
         }
         var entry = new AlterClientQuotasRequest.Entry(entity.entrySet().stream()
                 .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList(), operations);
-        return PlannedChange.validated(wanted.at, lines, validateOnly -> {
-            var answer = admin.links().askAny(new AlterClientQuotasRequest(List.of(entry), validateOnly),
-                    AlterClientQuotasResponse.class).entries().getFirst();
-            Refused.check(answer.errorCode(), subject, answer.errorMessage());
-        });
+        return batch.add(wanted.at, lines, entity, entry);
     }
 
     private static List<ClusterState.Quota> read(TargetCluster cluster) {

@@ -12,6 +12,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.cli.stream.InternalTopics;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.status.EachBroker;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
 
@@ -31,6 +32,8 @@ final class SparedTopics {
     private final Admin admin;
     private final Set<String> topics;
     private final Set<String> spared;
+    /// Null until a subject needs it.
+    private Map<String, List<DescribeConfigsResponse.Config>> mirrors;
 
     private SparedTopics(Admin admin, Set<String> topics) {
         this.admin = admin;
@@ -55,8 +58,9 @@ final class SparedTopics {
     /// Whether a subject is named after a spared or mirrored topic, as in `TOPIC-value` or `TOPIC-RECORD`.
     boolean usesSubject(String subject) {
         String topic = subject.replaceFirst("^:[^:]*:", "").replaceFirst("-[^-]*$", "");
-        return contains(topic) || topics.contains(topic) && isMirrored(
-                admin.configs(Admin.TOPIC, List.of(topic), List.of(MIRROR)).getOrDefault(topic, List.of()));
+        if (contains(topic) || !topics.contains(topic)) return contains(topic);
+        if (mirrors == null) mirrors = admin.configs(Admin.TOPIC, List.copyOf(topics), List.of(MIRROR));
+        return isMirrored(mirrors.getOrDefault(topic, List.of()));
     }
 
     static boolean isMirrored(List<DescribeConfigsResponse.Config> settings) {
@@ -76,8 +80,7 @@ final class SparedTopics {
     private static List<String> ofWarnings(Admin admin) {
         List<String> key = List.of(BrokerSettings.MOLDAU_WARNINGS_TOPIC.key());
         try {
-            return admin.describeCluster().brokers().stream()
-                    .map(each -> admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), key))
+            return EachBroker.settings(admin, key).all().values().stream()
                     .flatMap(each -> CarriedSettings.values(each).values().stream()).toList();
         } catch (Refused _) {
             // A user who manages topics may lack the permission to describe broker configs.

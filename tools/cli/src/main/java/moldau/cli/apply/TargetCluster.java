@@ -13,7 +13,6 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
-import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.sasl.Jaas;
@@ -64,12 +63,5 @@ record TargetCluster(ClusterClients clients, RegistryClient registry, Consumer<S
         if (protocol.equalsIgnoreCase("SSL") || !(login.get("sasl.jaas.config") instanceof String jaas)) return null;
         Map<String, String> options = Jaas.entry(jaas).options();
         return options.containsKey("tokenauth") ? null : options.get("username");
-    }
-
-    /// Checks for the `Alter` permission on the cluster, because requests that change users and ACLs have no
-    /// validate-only mode.
-    void checkMayAlter() {
-        if (may(AclOperation.ALTER)) return;
-        throw new Refused(Errors.CLUSTER_AUTHORIZATION_FAILED, "users and ACLs", "they need Alter on the cluster");
     }
 }

@@ -12,14 +12,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import moldau.backup.Inventory;
 import moldau.backup.Manifest;
 import moldau.client.Admin;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.registry.json.PlainJson;
 import moldau.replay.ReplayRequest;
 import moldau.state.cluster.TopicNames;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.MetadataResponse;
 
 /// The section `topics`.
@@ -30,7 +34,8 @@ final class TopicSection implements FileSection {
     /// existing topic keeps its value.
     private static final int UNSTATED = -1;
     private static final String MIN_ISR = "min.insync.replicas";
-    private static final int TOPICS_PER_REQUEST = 500;
+    /// Stands for `num.partitions` in the size of a request, if the user may not read that setting.
+    private static final String PARTITIONS_ASSUMED = "100";
     /// Moldau creates these itself, with the settings that they need.
     private static final Pattern INTERNAL = Pattern.compile("_schemas"
             + "|__(consumer_offsets|transaction_state|share_group_state|remote_log_metadata|cluster_metadata)");
@@ -77,14 +82,23 @@ final class TopicSection implements FileSection {
         TargetCluster cluster = draft.cluster;
         Map<String, Existing> existing =
                 read(cluster, topics.keySet(), name -> draft.prunes && draft.owned.hasName(name));
+        var bulk = new BulkTopics(cluster.admin().links());
+        var changes = new SettingsChanges(cluster.admin(), SettingsOwner.TOPIC, topics.keySet().stream()
+                .filter(name -> existing.get(name) instanceof Existing now
+                        && topics.get(name).settings.differsFrom(now.topic.configs())).toList());
+        var growths = new ChangeBatch<String, BulkTopics.Growth, Void>(bulk::createPartitions);
+        // Half of the limit leaves room for a controller whose defaults are not the broker's.
+        var creations = new ChangeBatch<String, CreateTopicsRequest.Topic, CreateTopicsResponse.Topic>(
+                (rows, validateOnly) -> bulk.create(rows, validateOnly)
+                        .limitedTo(BulkCall.RECORDS_MAX / 2, name -> recordCount(draft, rows.get(name))));
         var plan = new ArrayList<PlannedChange>();
         topics.forEach((name, wanted) -> {
             if (existing.remove(name) instanceof Existing now) {
                 checkReplicas(wanted, now);
-                settings(draft, wanted, now).ifPresent(plan::add);
-                growth(cluster.admin(), wanted, now).ifPresent(plan::add);
+                settings(draft, wanted, now, changes).ifPresent(plan::add);
+                growth(wanted, now, growths).ifPresent(plan::add);
             } else {
-                plan.add(creation(draft, wanted));
+                plan.add(creation(draft, wanted, creations));
             }
         });
         existing.values().removeIf(Existing::isMirrored);
@@ -94,6 +108,8 @@ final class TopicSection implements FileSection {
 
     private List<PlannedChange> deletions(PlanDraft draft, Set<String> unlisted) {
         Admin admin = draft.cluster.admin();
+        ChangeBatch<String, String, Void> batch =
+                ChangeBatch.unvalidated(names -> new BulkTopics(admin.links()).delete(names.keySet()), _ -> true);
         SparedTopics spared = SparedTopics.of(admin);
         var plan = new ArrayList<PlannedChange>();
         for (String name : unlisted) {
@@ -104,19 +120,20 @@ final class TopicSection implements FileSection {
                 continue;
             }
             draft.deletedTopics.add(name);
-            plan.add(PlannedChange.of(section, List.of("- topic " + name), () -> admin.deleteTopic(name))
+            plan.add(batch.add(section, List.of("- topic " + name), name, name)
                     .losing("topic " + name + " is not listed, and is deleted with all records"));
         }
         return plan;
     }
 
-    private static Optional<PlannedChange> settings(PlanDraft draft, Declared wanted, Existing now) {
+    private static Optional<PlannedChange> settings(
+            PlanDraft draft, Declared wanted, Existing now, SettingsChanges changes) {
         // A file that only names a topic needs it to exist, and another file may give its settings. Without
         // `owns` it is the only file, and removing the last setting from it must reset that setting.
         if (wanted.at.entries().isEmpty() && draft.owned.isDeclared() && !draft.prunes) return Optional.empty();
         draft.topics.put(now.topic.name(), wanted.settings);
         warnOfFewReplicas(draft, wanted, now.topic.replicas());
-        Optional<PlannedChange> change = wanted.settings.plan(draft.cluster, now.topic.configs());
+        Optional<PlannedChange> change = wanted.settings.plan(draft.cluster, now.topic.configs(), changes);
         if (change.isPresent() && wanted.at.find(WantedSettings.KEY).isEmpty() && !draft.prunes) {
             draft.warn("topic " + now.topic.name() + " loses its settings, because its entry has none; in a file"
                     + " with the section owns, an entry with only the name keeps them");
@@ -132,7 +149,15 @@ final class TopicSection implements FileSection {
                 + " of " + minimum + " cannot be met; older brokers then reject all writes with acks=all");
     }
 
-    private static PlannedChange creation(PlanDraft draft, Declared wanted) {
+    /// Returns how many records the controller writes for a new topic.
+    private static int recordCount(PlanDraft draft, CreateTopicsRequest.Topic topic) {
+        int partitions = topic.numPartitions() != UNSTATED ? topic.numPartitions()
+                : Integer.parseInt(draft.brokerSettings().getOrDefault("num.partitions", PARTITIONS_ASSUMED).strip());
+        return 1 + topic.configs().size() + Math.min(partitions, BulkCall.RECORDS_MAX);
+    }
+
+    private static PlannedChange creation(PlanDraft draft, Declared wanted,
+            ChangeBatch<String, CreateTopicsRequest.Topic, CreateTopicsResponse.Topic> batch) {
         draft.topics.put(wanted.at.name(), wanted.settings);
         var topic = new Admin.NewTopic(wanted.at.name(), wanted.partitions, (short) wanted.replicas,
                 wanted.settings.ofNew(draft));
@@ -140,10 +165,9 @@ final class TopicSection implements FileSection {
         if (wanted.partitions != UNSTATED) details.add(PARTITIONS + " " + wanted.partitions);
         if (wanted.replicas != UNSTATED) details.add(REPLICAS + " " + wanted.replicas);
         topic.configs().forEach((key, value) -> details.add(key + " " + value));
-        return PlannedChange.validated(wanted.at, List.of("+ topic " + topic.name() + details), validateOnly -> {
-            int replicas = draft.cluster.admin().createTopic(topic, validateOnly).replicationFactor();
-            if (validateOnly) warnOfFewReplicas(draft, wanted, Math.max(replicas, wanted.replicas));
-        });
+        return batch.add(wanted.at, List.of("+ topic " + topic.name() + details), topic.name(), BulkTopics.row(topic))
+                .checkedBy(() -> warnOfFewReplicas(draft, wanted,
+                        Math.max(batch.validated(topic.name()).replicationFactor(), wanted.replicas)));
     }
 
     private static void checkReplicas(Declared wanted, Existing now) {
@@ -152,7 +176,8 @@ final class TopicSection implements FileSection {
                 + now.topic.replicas() + "; change it with kafka-reassign-partitions.sh, which can throttle the copy");
     }
 
-    private static Optional<PlannedChange> growth(Admin admin, Declared wanted, Existing now) {
+    private static Optional<PlannedChange> growth(
+            Declared wanted, Existing now, ChangeBatch<String, BulkTopics.Growth, Void> batch) {
         if (wanted.partitions == UNSTATED || wanted.partitions == now.partitions) return Optional.empty();
         String name = now.topic.name();
         YamlValue at = wanted.at.get(PARTITIONS);
@@ -161,8 +186,7 @@ final class TopicSection implements FileSection {
         }
         String line = "~ topic " + name + ": partitions " + now.partitions + " -> " + wanted.partitions
                 + " (keys move to other partitions)";
-        return Optional.of(PlannedChange.validated(at, List.of(line),
-                validateOnly -> admin.createPartitions(name, wanted.partitions, null, validateOnly)));
+        return Optional.of(batch.add(at, List.of(line), name, new BulkTopics.Growth(wanted.partitions, null)));
     }
 
     /// Reads the `needed` topics, and those of the others that the user may describe.
@@ -172,19 +196,16 @@ final class TopicSection implements FileSection {
         Stream<MetadataResponse.Topic> listed = admin.topics().stream().filter(each -> needed.contains(each.name())
                 || others.test(each.name()) && !each.isInternal() && !INTERNAL.matcher(each.name()).matches()
                         && !each.name().equals(ReplayRequest.DEFAULT_JOURNAL));
-        for (var some : listed.gather(Gatherers.windowFixed(TOPICS_PER_REQUEST)).toList()) {
-            var described = admin.configs(Admin.TOPIC, some.stream().map(MetadataResponse.Topic::name).toList());
-            for (MetadataResponse.Topic each : some) {
-                // The batched call omits topics that it cannot describe. Describing such a topic alone throws the
-                // error.
-                var configs = described.computeIfAbsent(each.name(), name -> needed.contains(name)
-                        ? admin.configs(Admin.TOPIC, name, null)
-                        : cluster.unlessDenied("topic " + name + " is left out",
-                                () -> admin.configs(Admin.TOPIC, name, null)).orElse(null));
-                if (configs == null) continue;
-                found.put(each.name(), new Existing(Inventory.topic(each, configs), each.partitions().size(),
-                        SparedTopics.isMirrored(configs)));
-            }
+        var byName = new TreeMap<String, MetadataResponse.Topic>();
+        listed.forEach(each -> byName.put(each.name(), each));
+        var described = new BulkConfigs(admin.links()).describe(byName.keySet(),
+                name -> new BulkConfigs.Resource(Admin.TOPIC, name), new BulkConfigs.Detail(null, false, false))
+                .map((name, configs) -> new Existing(Inventory.topic(byName.get(name), configs),
+                        byName.get(name).partitions().size(), SparedTopics.isMirrored(configs))).await();
+        for (String name : byName.keySet()) {
+            Optional<Existing> topic = needed.contains(name) ? Optional.of(described.get(name))
+                    : cluster.unlessDenied("topic " + name + " is left out", () -> described.get(name));
+            topic.ifPresent(it -> found.put(name, it));
         }
         return found;
     }

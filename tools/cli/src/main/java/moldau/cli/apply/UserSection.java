@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.cli.user.UserCommand;
-import moldau.client.Users;
 import moldau.wire.ScramMechanism;
 
 /// The section `users`: SCRAM credentials.
@@ -63,8 +62,8 @@ final class UserSection implements FileSection {
     @Override
     public List<PlannedChange> plan(PlanDraft draft) {
         TargetCluster cluster = draft.cluster;
-        Users client = cluster.admin().users();
-        Map<String, Map<ScramMechanism, Integer>> existing = client.describe(List.of());
+        var listed = new CredentialChanges(cluster.admin());
+        Map<String, Map<ScramMechanism, Integer>> existing = cluster.admin().users().describe(List.of());
         var passwords = new PasswordComparison(cluster);
         var plan = new ArrayList<PlannedChange>();
         users.forEach((name, user) -> {
@@ -72,25 +71,27 @@ final class UserSection implements FileSection {
             Map<ScramMechanism, Integer> wanted = user.mechanisms != null ? user.mechanisms
                     : now.isEmpty() ? Map.of(ScramMechanism.SHA_512, UserCommand.ITERATIONS) : now;
             wanted.forEach((mechanism, iterations) ->
-                    upsertion(client, passwords, user, mechanism, now.get(mechanism), iterations).ifPresent(plan::add));
+                    upsertion(listed, passwords, user, mechanism, now.get(mechanism), iterations).ifPresent(plan::add));
             now.keySet().stream().filter(each -> !wanted.containsKey(each))
-                    .forEach(each -> plan.add(removal(draft, user.at, name, each)));
+                    .forEach(each -> plan.add(removal(draft, listed, user.at, name, each)));
         });
+        // No user is pruned before all listed ones have their credentials.
+        var pruned = new CredentialChanges(cluster.admin());
         existing.forEach((name, now) -> {
             if (!draft.prunes || !draft.owned.hasUser(name) || users.containsKey(name)) return;
             draft.deletedUsers.add(name);
-            now.keySet().forEach(each -> plan.add(removal(draft, section, name, each)));
+            now.keySet().forEach(each -> plan.add(removal(draft, pruned, section, name, each)));
         });
-        return plan.stream().map(each -> each.checkedBy(cluster::checkMayAlter)).toList();
+        return plan.stream().map(each -> each.checkedBy(draft::checkMayAlter)).toList();
     }
 
     /// @param before the iterations of the stored credential; null if there is none
-    private static Optional<PlannedChange> upsertion(Users client, PasswordComparison passwords, Declared user,
-            ScramMechanism mechanism, Integer before, int iterations) {
+    private static Optional<PlannedChange> upsertion(CredentialChanges changes, PasswordComparison passwords,
+            Declared user, ScramMechanism mechanism, Integer before, int iterations) {
         String name = user.at.name();
         String credential = "user " + name + ": " + mechanism.saslName();
         Function<String, PlannedChange> step = line ->
-                PlannedChange.of(user.at, List.of(line), () -> client.set(name, mechanism, iterations, user.password));
+                changes.set(new PlanDraft.Credential(user.at, name, mechanism), line, iterations, user.password);
         if (before == null || before != iterations) {
             if (user.password == null) {
                 throw user.at.problem("user " + name + " gets a new credential, which needs a password: add"
@@ -108,15 +109,16 @@ final class UserSection implements FileSection {
         };
     }
 
-    private static PlannedChange removal(PlanDraft draft, YamlValue at, String name, ScramMechanism mechanism) {
+    private static PlannedChange removal(
+            PlanDraft draft, CredentialChanges changes, YamlValue at, String name, ScramMechanism mechanism) {
         String credential = "the " + mechanism.saslName() + " credential of user " + name;
         TargetCluster cluster = draft.cluster;
         boolean isOwn = mechanism.saslName().equals(cluster.clients().settings().get("sasl.mechanism"))
                 && name.equals(cluster.loginName());
         if (isOwn) throw at.problem(credential + " is not listed, but this command logs in with it");
-        draft.removedCredentials.add(new PlanDraft.Credential(at, name, mechanism));
-        return PlannedChange.of(at, List.of("- user " + name + ": " + mechanism.saslName()),
-                () -> cluster.admin().users().remove(name, mechanism))
+        var removed = new PlanDraft.Credential(at, name, mechanism);
+        draft.removedCredentials.add(removed);
+        return changes.remove(removed, "- user " + name + ": " + mechanism.saslName())
                 .losing(credential + " is not listed, and is deleted");
     }
 

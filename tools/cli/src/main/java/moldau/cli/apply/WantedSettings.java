@@ -100,14 +100,17 @@ final class WantedSettings {
         }
     }
 
+    boolean differsFrom(Map<String, String> own) {
+        return !owner.comparable(own).equals(values);
+    }
+
     /// Plans the config changes, or returns empty if the settings already match the file.
     ///
     /// @param own the current overrides of the topic or group
-    Optional<PlannedChange> plan(TargetCluster cluster, Map<String, String> own) {
+    Optional<PlannedChange> plan(TargetCluster cluster, Map<String, String> own, SettingsChanges changes) {
+        if (!differsFrom(own)) return Optional.empty();
         SortedMap<String, String> current = owner.comparable(own);
-        if (current.equals(values)) return Optional.empty();
-        Admin admin = cluster.admin();
-        var effective = new EffectiveSettings(admin, owner, at.name());
+        EffectiveSettings effective = changes.effective(at.name());
         checkNames(effective.names());
         SortedMap<String, String> wanted = forCluster(cluster, effective.names()::contains);
         var keys = new TreeSet<>(current.keySet());
@@ -129,8 +132,7 @@ final class WantedSettings {
             lines.add("~ " + change);
             loss.of(key).ifPresent(how -> losses.add(problem(key, change + " " + how)));
         }
-        return Optional.of(PlannedChange.validated(at, lines, validateOnly ->
-                admin.alterConfigs(owner.resourceType, at.name(), operations, validateOnly)).losing(losses));
+        return Optional.of(changes.batch.add(at, lines, at.name(), operations).losing(losses));
     }
 
     private static String shown(String value) {

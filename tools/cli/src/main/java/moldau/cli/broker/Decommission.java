@@ -23,7 +23,11 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TopicTrash;
+import moldau.client.engine.admin.BulkLogDirs;
+import moldau.client.engine.admin.BulkTopics;
+import moldau.client.net.Links;
 import moldau.client.net.Wait;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.DescribeLogDirsResponse;
@@ -184,10 +188,11 @@ final class Decommission {
                 .filter(each -> each.presence() == Presence.UP).map(ClusterLayout.Broker::id).toList();
         Set<String> planned =
                 moves.layout().partitions().stream().map(each -> each.name().topic()).collect(Collectors.toSet());
-        asked.stream().flatMap(id -> cluster.admin().replicas().logDirs(id).stream())
+        Links links = cluster.admin().links();
+        var unplanned = new BulkLogDirs(links).describe(asked).await().all().values().stream().flatMap(List::stream)
                 .flatMap(directory -> directory.topics().stream())
-                .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).distinct()
-                .forEach(cluster.admin()::topic);
+                .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).toList();
+        new BulkTopics(links).partitions(unplanned).await().allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     /// Fails if the broker has the only complete replica of a recoverable deleted topic, and warns if it has any. Such

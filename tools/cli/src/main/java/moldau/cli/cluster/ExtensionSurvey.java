@@ -10,7 +10,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.state.cluster.Acl;
+import moldau.status.EachBroker;
 import moldau.wire.Errors;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.inventory.TopicState;
@@ -59,14 +61,16 @@ final class ExtensionSurvey {
     /// Records the extensions in the brokers' settings, and returns the id of a broker that runs Moldau.
     private int brokers() {
         int moldau = -1;
-        for (int id : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted().toList()) {
+        var listeners = EachBroker.settings(admin, List.of(HTTP_LISTENERS)).all();
+        var settings = new BulkConfigs(admin.links()).describe(Admin.BROKER, listeners.keySet(), null).await();
+        for (int id : listeners.keySet()) {
             String name = Integer.toString(id);
             // Moldau always has a value for this setting, and Apache Kafka shows none for a setting it does not know.
-            List<DescribeConfigsResponse.Config> http = admin.configs(Admin.BROKER, name, List.of(HTTP_LISTENERS));
+            List<DescribeConfigsResponse.Config> http = listeners.get(id);
             if (http.isEmpty() || http.getFirst().value() == null) continue;
             moldau = id;
             if (http.getFirst().configSource() == DEFAULT_SOURCE) uses.add(new Use(Extension.HTTP, "broker", name, ""));
-            settings("broker", name, admin.configs(Admin.BROKER, name, null));
+            settings("broker", name, settings.get(id));
         }
         if (moldau >= 0) return moldau;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",

@@ -112,7 +112,8 @@ public final class DoctorCommand {
             print(CheckResult.failed("coordinators", "The request for metadata failed: " + e.getMessage(),
                     "See the broker's log, or try a longer --timeout."));
         }
-        reached.forEach((broker, at) -> LogCheck.of(requests, broker, at).forEach(this::print));
+        atOnce(List.copyOf(reached.keySet()), broker -> LogCheck.of(requests, broker, reached.get(broker)))
+                .forEach(results -> results.forEach(this::print));
         SocketBufferCheck.of(requests, reached).forEach(this::print);
         AclCheck.of(requests, bootstrap, settings).forEach(this::print);
     }
@@ -159,7 +160,7 @@ public final class DoctorCommand {
         return new Endpoint(broker.host(), broker.port());
     }
 
-    private static <T> List<Outcome> atOnce(List<T> all, Function<T, Outcome> check) {
+    static <T, R> List<R> atOnce(List<T> all, Function<T, R> check) {
         return all.stream().gather(Gatherers.mapConcurrent(ADDRESSES_AT_ONCE, check)).toList();
     }
 

@@ -45,7 +45,8 @@ final class NodeAddressCheck {
         this.connections = connections;
         this.bootstrap = bootstrap;
         this.brokers = brokers;
-        brokers.forEach((id, at) -> settings.put(id, settings(id, at)));
+        DoctorCommand.atOnce(List.copyOf(brokers.keySet()), id -> Map.of(id, settings(id, brokers.get(id))))
+                .forEach(settings::putAll);
     }
 
     private Map<String, String> settings(int broker, Endpoint at) {

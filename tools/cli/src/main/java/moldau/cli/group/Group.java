@@ -43,7 +43,7 @@ public final class Group {
             var share = cluster.admin().groups().shares().find(name);
             if (share != null) return ShareGroupCommands.describe(terminal, cluster, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
-            List<GroupRow> rows = GroupRow.withGaps(cluster, group);
+            List<GroupRow> rows = GroupRows.withGaps(cluster.admin(), List.of(group)).of(group);
             if (given.get("-o", "").equals("json")) {
                 for (GroupRow each : rows) terminal.out().println(json(name, group, each));
                 return Exit.OK;

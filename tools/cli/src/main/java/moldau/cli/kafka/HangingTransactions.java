@@ -16,6 +16,7 @@ import moldau.cli.terminal.Failure;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
+import moldau.client.engine.admin.BulkTransactions;
 import moldau.wire.message.DescribeProducersResponse.Producer;
 import moldau.wire.message.MetadataResponse;
 
@@ -66,11 +67,11 @@ final class HangingTransactions {
     }
 
     private static List<Open> open(List<TopicPartition> partitions, int broker, long sinceMs, ClusterClients cluster) {
-        TransactionStates states = cluster.admin().transactions();
+        var producers = new BulkTransactions(cluster.admin().links()).producersOfLed(partitions, broker);
         var open = new ArrayList<Open>();
         for (TopicPartition partition : partitions) {
             try {
-                for (Producer each : states.producers(partition, broker)) {
+                for (Producer each : producers.get(partition)) {
                     boolean isOld = each.currentTxnStartOffset() >= 0 && each.lastTimestamp() < sinceMs;
                     if (isOld) open.add(new Open(partition, each));
                 }

@@ -1,6 +1,7 @@
 package moldau.cli.kafka;
 
 import java.io.PrintStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
@@ -12,9 +13,10 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.common.Node;
+import moldau.client.net.Links;
 import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsResponse;
-import moldau.wire.message.MetadataResponse;
 
 /// `kafka-broker-api-versions.sh`: which versions each broker speaks, and which of them we can use.
 final class KafkaBrokerApiVersions {
@@ -24,26 +26,29 @@ final class KafkaBrokerApiVersions {
         Arguments given = Tool.read(terminal, Tool.grammar("kafka-broker-api-versions.sh"), words);
         if (given == null) return Exit.OK;
         try (ClusterClients cluster = Tool.open(terminal, given)) {
-            for (MetadataResponse.Broker each : cluster.admin().links().metadata(List.of(), false).brokers()) {
-                print(terminal.out(), cluster, new Endpoint(each.host(), each.port()),
-                        "(id: " + each.nodeId() + " rack: " + each.rack() + " isFenced: false)");
-            }
+            Links links = cluster.admin().links();
+            print(terminal.out(), links, links.metadata(List.of(), false).brokers().stream()
+                    .map(each -> new Node(each.nodeId(), each.host(), each.port(), each.rack())).toList());
             return Exit.OK;
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", e.getMessage());
         }
     }
 
-    /// The versions of one node.
-    ///
-    /// @param node what else there is to say of it
-    static void print(PrintStream out, ClusterClients cluster, Endpoint at, String node) {
+    /// Asks all nodes at once, and prints their versions in order.
+    static void print(PrintStream out, Links links, List<Node> nodes) {
+        var asked = nodes.stream().map(each -> links.askVersions(new Endpoint(each.host(), each.port()))).toList();
+        for (int i = 0; i < nodes.size(); i++) print(out, nodes.get(i), links.await(asked.get(i)).values());
+    }
+
+    private static void print(PrintStream out, Node node, Collection<ApiVersionsResponse.ApiVersion> versions) {
         var byKey = new TreeMap<Short, String>();
         for (Api known : Api.values()) {
             if (known.onBroker()) byKey.put(known.key(), "\t" + known.apiName() + "(" + known.key() + "): UNSUPPORTED");
         }
-        for (var api : cluster.admin().links().versions(at).values()) byKey.put(api.apiKey(), line(api));
-        out.println(at + " " + node + " -> (");
+        for (var api : versions) byKey.put(api.apiKey(), line(api));
+        out.println(new Endpoint(node.host(), node.port()) + " (id: " + node.id() + " rack: " + node.rack()
+                + " isFenced: " + node.isFenced() + ") -> (");
         out.println(String.join(",\n", byKey.values()));
         out.println(")");
     }

@@ -3,7 +3,6 @@ package moldau.cli.kafka;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.base.Endpoint;
 import moldau.cli.kafka.tool.Argparse;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
@@ -14,6 +13,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.common.Node;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.UnregisterBrokerRequest;
@@ -113,10 +113,8 @@ final class KafkaCluster {
     private static void apiVersions(PrintStream out, ClusterClients cluster) {
         var nodes = new ArrayList<>(cluster.admin().describeCluster().brokers());
         nodes.sort((a, b) -> Integer.compare(a.brokerId(), b.brokerId()));
-        for (DescribeClusterResponse.Broker each : nodes) {
-            KafkaBrokerApiVersions.print(out, cluster, new Endpoint(each.host(), each.port()), "(id: "
-                    + each.brokerId() + " rack: " + each.rack() + " isFenced: " + each.isFenced() + ")");
-        }
+        KafkaBrokerApiVersions.print(out, cluster.admin().links(), nodes.stream()
+                .map(it -> new Node(it.brokerId(), it.host(), it.port(), it.rack(), it.isFenced())).toList());
     }
 
     static void unregisterController(ClusterClients cluster, int id) {

@@ -3,11 +3,14 @@ package moldau.cli.kafka;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import moldau.base.Printable;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.local.SettingsFile;
@@ -19,7 +22,10 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.status.DeadLetterSetup;
+import moldau.wire.Errors;
 import moldau.wire.inventory.TopicState;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -94,12 +100,9 @@ final class KafkaConfigs {
                 else quotas.describe();
                 return Exit.OK;
             }
-            for (Entity each : entities(given, type, cluster)) {
-                if (given.has("--alter")) alter(terminal, given, cluster.admin(), each);
-                else if (exists(cluster, each)) describe(terminal.out(), given, cluster.admin(), each);
-                else terminal.out().println("The " + each.kind() + " '" + each.name()
-                            + "' doesn't exist and doesn't have dynamic config.");
-            }
+            List<Entity> entities = entities(given, type, cluster);
+            if (given.has("--alter")) entities.forEach(each -> alter(terminal, given, cluster.admin(), each));
+            else if (!entities.isEmpty()) describe(terminal.out(), given, cluster, entities);
             return Exit.OK;
         } catch (Refused | Unreachable e) {
             // What a user is given holds a password.
@@ -248,18 +251,37 @@ final class KafkaConfigs {
         return ids.stream().map(String::valueOf).toList();
     }
 
-    private static boolean exists(ClusterClients cluster, Entity entity) {
-        if (entity.name().isEmpty()) return true;
-        return switch (entity.type()) {
-            case Admin.TOPIC -> cluster.admin().topic(entity.name()) != null;
-            case Admin.BROKER, Admin.BROKER_LOGGER -> nodes(cluster).contains(entity.name());
-            case Admin.CLIENT_METRICS -> cluster.admin().configured(Admin.CLIENT_METRICS).contains(entity.name());
-            default -> true;
-        };
+    /// Returns those of some entities of one type that exist.
+    private static List<Entity> existing(ClusterClients cluster, List<Entity> entities) {
+        List<String> named = entities.stream().map(Entity::name).filter(each -> !each.isEmpty()).toList();
+        if (named.isEmpty()) return entities;
+        Set<String> found = Set.copyOf(switch (entities.getFirst().type()) {
+            case Admin.TOPIC -> new BulkTopics(cluster.admin().links()).partitions(named).await()
+                    .allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION).keySet();
+            case Admin.BROKER, Admin.BROKER_LOGGER -> nodes(cluster);
+            case Admin.CLIENT_METRICS -> cluster.admin().configured(Admin.CLIENT_METRICS);
+            default -> named;
+        });
+        return entities.stream().filter(each -> each.name().isEmpty() || found.contains(each.name())).toList();
     }
 
-    private static void describe(PrintStream out, Arguments given, Admin admin, Entity entity) {
-        List<DescribeConfigsResponse.Config> found = admin.configs(entity.type(), entity.name(), null);
+    private static void describe(PrintStream out, Arguments given, ClusterClients cluster, List<Entity> entities) {
+        // Each window is printed before the next is read, because the settings of all topics may not fit the heap.
+        for (List<Entity> some : entities.stream().gather(Gatherers.windowFixed(BulkConfigs.DESCRIBED_MAX)).toList()) {
+            var existing = new LinkedHashSet<>(existing(cluster, some));
+            var detail = new BulkConfigs.Detail(null, true, false);
+            var found = new BulkConfigs(cluster.admin().links())
+                    .describe(existing, it -> new BulkConfigs.Resource(it.type(), it.name()), detail).await();
+            for (Entity each : some) {
+                if (existing.contains(each)) print(out, given, each, found.get(each));
+                else out.println("The " + each.kind() + " '" + each.name()
+                        + "' doesn't exist and doesn't have dynamic config.");
+            }
+        }
+    }
+
+    private static void print(
+            PrintStream out, Arguments given, Entity entity, List<DescribeConfigsResponse.Config> found) {
         boolean all = given.has("--all");
         out.println(entity.name().isEmpty() ? "Default configs for " + entity.kind() + "s in the cluster are:"
                 : (all ? "All" : "Dynamic") + " configs for " + entity.text() + " are:");

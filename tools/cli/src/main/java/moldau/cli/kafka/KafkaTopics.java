@@ -2,6 +2,7 @@ package moldau.cli.kafka;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -15,6 +16,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.CreateTopicsRequest;
@@ -131,14 +133,16 @@ final class KafkaTopics {
         if (given.has("--describe")) {
             TopicDescriptions.print(terminal, given, admin, topics.stream().map(MetadataResponse.Topic::name).toList());
         } else if (given.has("--delete")) {
-            for (MetadataResponse.Topic each : topics) admin.deleteTopic(each.name());
+            new BulkTopics(admin.links()).deleteAll(topics.stream().map(MetadataResponse.Topic::name).toList()).all();
         } else {
+            var growths = new LinkedHashMap<String, BulkTopics.Growth>();
             for (MetadataResponse.Topic each : topics) {
                 List<List<Integer>> assignment = assignment(given);
                 int old = each.partitions().size();
-                admin.createPartitions(each.name(), given.integer("--partitions", old),
-                        assignment.size() > old ? assignment.subList(old, assignment.size()) : null);
+                growths.put(each.name(), new BulkTopics.Growth(given.integer("--partitions", old),
+                        assignment.size() > old ? assignment.subList(old, assignment.size()) : null));
             }
+            new BulkTopics(admin.links()).createPartitions(growths, false).await().all();
         }
     }
 

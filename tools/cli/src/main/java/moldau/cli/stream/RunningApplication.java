@@ -3,46 +3,46 @@ package moldau.cli.stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import moldau.base.fault.Malformed;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
+import moldau.client.GroupDescription;
 import moldau.client.Groups;
 import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.GroupConversion;
 import moldau.streams.engine.group.GroupInstances;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeGroupsResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
 
 /// A Streams application as the cluster sees it: its group and its internal topics.
 ///
-/// @param state the group's state, such as `Stable`
 /// @param census the instances and their tasks; empty while a classic group is not stable
 /// @param topics the full names of the internal topics
-record RunningApplication(String id, String state, GroupInstances census, SortedSet<String> topics) {
+record RunningApplication(GroupDescription group, GroupInstances census, SortedSet<String> topics) {
     private static final String STREAMS = "streams";
 
     /// Returns the applications that are running or still have internal topics, sorted by id.
     static List<RunningApplication> all(ClusterClients cluster) {
         Map<String, String> groups = groups(cluster);
-        List<String> topics = topics(cluster);
-        List<RunningApplication> found = new ArrayList<>();
-        for (String each : groups.keySet()) {
-            RunningApplication one = of(cluster.admin().groups(), each, groups, topics);
-            if (one != null) found.add(one);
-        }
-        return found;
+        return among(cluster, groups.keySet(), groups);
     }
 
     /// @throws Failure if there is no such application
     static RunningApplication named(ClusterClients cluster, String id) {
         Map<String, String> groups = groups(cluster);
-        RunningApplication found = groups.containsKey(id)
-                ? of(cluster.admin().groups(), id, groups, topics(cluster)) : null;
-        if (found != null) return found;
+        List<RunningApplication> found = groups.containsKey(id) ? among(cluster, Set.of(id), groups) : List.of();
+        if (!found.isEmpty()) return found.getFirst();
         String what = groups.containsKey(id) ? "group '" + id + "' is not a Streams application"
                 : "application '" + id + "' does not exist at " + cluster.address();
         throw Failure.of(Exit.NOT_FOUND, "M-1069 GROUP_ID_NOT_FOUND", what)
@@ -64,24 +64,47 @@ record RunningApplication(String id, String state, GroupInstances census, Sorted
         return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
     }
 
-    /// Describes a group as a Streams application, or returns null if it is an ordinary consumer group.
-    private static RunningApplication of(
-            Groups admin, String id, Map<String, String> groups, List<String> topics) {
-        SortedSet<String> own = InternalTopics.of(id, groups.keySet(), topics);
-        try {
-            if (groups.get(id).equals(STREAMS)) {
-                StreamsGroups.Running group = admin.streams().describe(id);
-                return new RunningApplication(id, group.group().groupState(), GroupInstances.of(group), own);
+    /// Describes groups as Streams applications, and leaves out the ordinary consumer groups.
+    private static List<RunningApplication> among(ClusterClients cluster, Set<String> ids, Map<String, String> groups) {
+        List<String> topics = topics(cluster);
+        var bulk = new BulkGroups(cluster.admin().links());
+        var byProtocol = ids.stream().collect(Collectors.partitioningBy(id -> groups.get(id).equals(STREAMS)));
+        var streams = bulk.running(byProtocol.get(true)).allExcept(Errors.GROUP_ID_NOT_FOUND);
+        // A group with the consumer protocol is not found among the classic ones.
+        var classic = bulk.describeClassic(byProtocol.get(false), false).await().allExcept(Errors.GROUP_ID_NOT_FOUND);
+        var found = new ArrayList<RunningApplication>();
+        for (String id : ids) {
+            SortedSet<String> own = InternalTopics.of(id, groups.keySet(), topics);
+            try {
+                if (streams.containsKey(id)) found.add(of(streams.get(id).value(), own));
+                if (classic.containsKey(id)) of(classic.get(id).value(), own).ifPresent(found::add);
+            } catch (Malformed strange) {
+                throw Failure.of(Exit.FAILED, "M-2041 UNREADABLE_GROUP", "the members of '" + id
+                        + "' cannot be read: " + strange.getMessage());
             }
-            Groups.Participants group = admin.participants(id);
-            boolean isStreams = group.assignor().equals(GroupInstances.ASSIGNOR);
-            if (!isStreams && (own.isEmpty() || !group.assignor().isEmpty())) return null;
-            return new RunningApplication(id, group.state(),
-                    GroupInstances.of(isStreams ? group.all() : List.of()), own);
-        } catch (Malformed strange) {
-            throw Failure.of(Exit.FAILED, "M-2041 UNREADABLE_GROUP", "the members of '" + id
-                    + "' cannot be read: " + strange.getMessage());
         }
+        return found;
+    }
+
+    private static RunningApplication of(StreamsGroups.Running group, SortedSet<String> topics) {
+        return new RunningApplication(GroupConversion.of(group), GroupInstances.of(group), topics);
+    }
+
+    private static Optional<RunningApplication> of(DescribeGroupsResponse.Group group, SortedSet<String> topics) {
+        Groups.Participants members = GroupConversion.participants(group);
+        boolean isStreams = members.assignor().equals(GroupInstances.ASSIGNOR);
+        if (!isStreams && (topics.isEmpty() || !members.assignor().isEmpty())) return Optional.empty();
+        return Optional.of(new RunningApplication(
+                GroupConversion.of(group), GroupInstances.of(isStreams ? members.all() : List.of()), topics));
+    }
+
+    String id() {
+        return group.group();
+    }
+
+    /// Returns the group's state, such as `Stable`.
+    String state() {
+        return group.state();
     }
 
     /// Stores that have a changelog.
@@ -101,7 +124,7 @@ record RunningApplication(String id, String state, GroupInstances census, Sorted
     }
 
     private String withoutId(String topic, String ending) {
-        return topic.substring(id.length() + 1, topic.length() - ending.length());
+        return topic.substring(id().length() + 1, topic.length() - ending.length());
     }
 
     /// Topics that each sub-topology reads, with the number of its tasks.

@@ -1,6 +1,7 @@
 package moldau.cli.stream;
 
 import java.util.List;
+import moldau.cli.group.GroupRows;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
@@ -22,6 +23,8 @@ final class StreamList {
 
     private static int list(Terminal terminal, String output, ClusterClients cluster) {
         List<RunningApplication> all = RunningApplication.all(cluster);
+        GroupRows rows = GroupRows.read(cluster.admin(),
+                output.equals("name") ? List.of() : all.stream().map(RunningApplication::group).toList());
         var table = new Table("APPLICATION", "STATE", "INSTANCES", "THREADS", "TASKS", "LAG");
         for (RunningApplication each : all) {
             if (output.equals("name")) {
@@ -30,7 +33,7 @@ final class StreamList {
             }
             int instances = each.census().processes().size();
             int tasks = each.census().tasks().size();
-            InputLag lag = InputLag.of(TaskRow.inputs(cluster, each).values());
+            InputLag lag = InputLag.of(TaskRow.inputs(rows, each).values());
             if (output.equals("json")) {
                 terminal.out().println(new Json().begin().put("application", each.id()).put("state", each.state())
                         .put("instances", instances).put("threads", each.census().threads())

@@ -13,6 +13,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkTopics;
 
 /// `moldau stream reset NAME`: deletes an application's internal topics, and resets its inputs to the earliest offsets.
 final class StreamReset {
@@ -49,7 +50,7 @@ final class StreamReset {
         if (!own.isEmpty()) groups.deleteOffsets(name, own);
         Map<TopicPartition, Long> starts = new TreeMap<>(cluster.admin().offsets(inputs, Admin.EARLIEST));
         if (!starts.isEmpty()) groups.commit(name, starts);
-        for (String each : application.topics()) cluster.admin().deleteTopic(each);
+        new BulkTopics(cluster.admin().links()).deleteAll(application.topics()).all();
         return Exit.OK;
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import moldau.cli.group.GroupRow;
+import moldau.cli.group.GroupRows;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
@@ -41,10 +42,12 @@ record TaskRow(TaskId id, GroupInstances.Process runner, List<GroupInstances.Pro
 
     /// Returns the offsets and lag of each partition that the application reads.
     static Map<TopicPartition, GroupRow> inputs(ClusterClients cluster, RunningApplication application) {
+        return inputs(GroupRows.read(cluster.admin(), List.of(application.group())), application);
+    }
+
+    static Map<TopicPartition, GroupRow> inputs(GroupRows rows, RunningApplication application) {
         Map<TopicPartition, GroupRow> inputs = new TreeMap<>();
-        for (GroupRow each : GroupRow.of(cluster, cluster.admin().groups().describe(application.id()))) {
-            inputs.put(each.partition(), each);
-        }
+        for (GroupRow each : rows.of(application.group())) inputs.put(each.partition(), each);
         for (var task : application.census().tasks().values()) {
             for (TopicPartition each : task) inputs.putIfAbsent(each, new GroupRow(each, -1, -1, -1, -1, null));
         }

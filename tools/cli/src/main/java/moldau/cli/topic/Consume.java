@@ -22,6 +22,7 @@ import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.registry.record.SearchBounds;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
@@ -129,7 +130,7 @@ public final class Consume {
         if (given.has("--partition")) {
             partitions.add(new TopicPartition(topics.getFirst(), given.integer("--partition", 0, 0)));
         } else {
-            for (String each : topics) partitions.addAll(admin.partitions(each));
+            partitions.addAll(new BulkTopics(admin.links()).allPartitions(topics));
         }
         Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(reading.terminal, admin, partitions, span.from()));
         Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);

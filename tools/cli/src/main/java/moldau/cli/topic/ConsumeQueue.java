@@ -16,6 +16,7 @@ import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
 
 /// `moldau consume TOPIC... --share GROUP`: prints and acknowledges records as a member of a share group.
@@ -41,8 +42,7 @@ final class ConsumeQueue {
     static void run(Terminal terminal, Arguments given, ClusterClients cluster, List<String> topics,
             boolean fromBeginning, Consumer<Received> print) {
         String group = given.get("--share", "");
-        var partitions = new ArrayList<TopicPartition>();
-        for (String each : topics) partitions.addAll(cluster.admin().partitions(each));
+        var partitions = new BulkTopics(cluster.admin().links()).allPartitions(topics);
         ShareGroups shares = cluster.admin().groups().shares();
         if (fromBeginning) begin(cluster.admin(), group, partitions);
         var settings = new HashMap<>(cluster.settings());

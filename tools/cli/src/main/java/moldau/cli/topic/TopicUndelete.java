@@ -15,6 +15,8 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.status.UndeletedTopic;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.MetadataResponse;
@@ -102,11 +104,14 @@ final class TopicUndelete {
 
     /// Describes a disk that is too full to retain the deleted topic, or returns null if none is found.
     private static String shortage(Admin admin, MetadataResponse.Topic topic) {
-        for (int broker : topic.partitions().stream().flatMap(it -> it.replicaNodes().stream()).distinct().toList()) {
+        var brokers = topic.partitions().stream().flatMap(it -> it.replicaNodes().stream()).distinct().toList();
+        var settings = new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, List.of(FREE_PERCENT)).await();
+        var logDirs = new BulkLogDirs(admin.links()).describe(settings.successes().keySet()).await();
+        for (int broker : brokers) {
             try {
-                int percent = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(FREE_PERCENT)).stream()
+                int percent = settings.get(broker).stream()
                         .mapToInt(it -> Integer.parseInt(it.value())).findFirst().orElse(0);
-                if (admin.replicas().logDirs(broker).stream()
+                if (logDirs.get(broker).stream()
                         .anyMatch(it -> it.usableBytes() >= 0 && it.usableBytes() < it.totalBytes() / 100 * percent)) {
                     return "a disk of broker " + broker + " has less than " + percent + "% free";
                 }

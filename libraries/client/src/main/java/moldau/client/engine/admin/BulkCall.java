@@ -14,6 +14,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
@@ -28,7 +29,7 @@ import moldau.wire.message.Response;
 /// @param parts the keys; those of different parts never share a request
 public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round) {
     /// A controller rejects a request that makes it write more records than this.
-    static final int RECORDS_MAX = 10_000;
+    public static final int RECORDS_MAX = 10_000;
 
     /// One attempt for those keys of a part that have no result yet.
     public interface Round<K, V> {
@@ -106,11 +107,15 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
 
     /// Asks again about the keys that the controller has put off, because of a quota or the size of their request.
     public BulkCall<K, V> retriedWhileThrottled() {
+        return mapFailures(why ->
+                why instanceof Refused it && it.code() == Errors.THROTTLING_QUOTA_EXCEEDED ? new NotReady(it) : why);
+    }
+
+    BulkCall<K, V> mapFailures(UnaryOperator<Throwable> conversion) {
         return new BulkCall<>(links, parts, keys -> {
             var results = new LinkedHashMap<>(round.send(keys));
-            results.replaceAll((_, result) -> result.exceptionallyCompose(why -> CompletableFuture.failedFuture(
-                    unwrapped(why) instanceof Refused it && it.code() == Errors.THROTTLING_QUOTA_EXCEEDED
-                            ? new NotReady(it) : why)));
+            results.replaceAll((_, result) -> result.exceptionallyCompose(
+                    why -> CompletableFuture.failedFuture(conversion.apply(unwrapped(why)))));
             return results;
         });
     }
@@ -147,6 +152,15 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
     /// Runs the call, and blocks. Keys that are [NotReady] are asked about again until the client's timeout. That
     /// begins anew with each result, so that a call does not fail only because it has many keys.
     public KeyedResults<K, V> await() {
+        return await(true);
+    }
+
+    /// As [#await], for a caller who would rather leave a key out than wait for its leader or coordinator.
+    public KeyedResults<K, V> awaitOneRound() {
+        return await(false);
+    }
+
+    private KeyedResults<K, V> await(boolean retries) {
         var results = new KeyedResults<K, V>();
         var due = new HashSet<>(keys());
         long beganMs = links.nowMs();
@@ -164,7 +178,7 @@ public record BulkCall<K, V>(Links links, List<List<K>> parts, Round<K, V> round
                     due.remove(each.getKey());
                 }
             }
-        } while (!due.isEmpty() && links.nowMs() < deadlineMs && links.pauseForNews(beganMs));
+        } while (retries && !due.isEmpty() && links.nowMs() < deadlineMs && links.pauseForNews(beganMs));
         return results;
     }
 

@@ -21,7 +21,7 @@ import moldau.wire.message.Response;
 /// others share one request.
 public final class BulkConfigs {
     /// Bounds the size of a response, in which a topic takes some kilobytes.
-    private static final int DESCRIBED_MAX = 2_000;
+    public static final int DESCRIBED_MAX = 2_000;
 
     private final Links links;
 

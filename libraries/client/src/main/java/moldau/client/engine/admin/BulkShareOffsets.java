@@ -1,11 +1,17 @@
 package moldau.client.engine.admin;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.ShareGroups;
@@ -78,6 +84,46 @@ public final class BulkShareOffsets {
             }
         }
         return all;
+    }
+
+    /// @param wanted the partitions of each group, whose leaders are asked
+    public BulkCall<String, Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>> dueJobs(
+            Map<String, ? extends Collection<TopicPartition>> wanted) {
+        return BulkCall.of(links, wanted.keySet(), groups -> {
+            var topics = groups.stream().flatMap(each -> wanted.get(each).stream()).map(TopicPartition::topic);
+            var leaders = new HashMap<TopicPartition, Integer>();
+            for (var topic : links.metadata(topics.distinct().toList(), false).topics()) {
+                for (var each : topic.partitions()) {
+                    leaders.put(new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId());
+                }
+            }
+            return groups.stream().collect(Collectors.toMap(it -> it, it -> countDue(it, wanted.get(it), leaders)));
+        });
+    }
+
+    private CompletableFuture<Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>> countDue(
+            String group, Collection<TopicPartition> partitions, Map<TopicPartition, Integer> leaders) {
+        var byLeader = new TreeMap<Integer, List<TopicPartition>>();
+        for (TopicPartition each : new TreeSet<>(partitions)) {
+            if (!(leaders.get(each) instanceof Integer leader)) continue;
+            if (leader < 0) {
+                return CompletableFuture.failedFuture(new Refused(Errors.LEADER_NOT_AVAILABLE, each.toString(), null));
+            }
+            byLeader.computeIfAbsent(leader, _ -> new ArrayList<>()).add(each);
+        }
+        var asked = byLeader.entrySet().stream().map(each -> {
+            var topics = TopicRows.of(
+                    each.getValue(), TopicPartition::partition, DescribeShareGroupOffsetsRequest.Topic::new);
+            return links.ask(links.broker(each.getKey()), new DescribeShareGroupOffsetsRequest(
+                    List.of(new DescribeShareGroupOffsetsRequest.Group(group, topics).withCountDue(true))));
+        }).toList();
+        return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+            var rows = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
+            asked.stream().flatMap(each -> ((DescribeShareGroupOffsetsResponse) each.join()).groups().stream())
+                    .flatMap(each -> each.topics().stream()).forEach(topic -> topic.partitions().forEach(row ->
+                            rows.put(new TopicPartition(topic.topicName(), row.partitionIndex()), row)));
+            return rows;
+        });
     }
 
     public BulkCall<String, SortedMap<TopicPartition, Refused>> alterOffsets(

@@ -113,6 +113,11 @@ public final class BulkTopics {
         return delete(names, DeleteTopicsRequest.Topic.DEFAULT::withName, DeleteTopicsResponse.Topic::name);
     }
 
+    /// Deletes topics for a tool, and blocks. The controller may put some off, which are then sent again.
+    public KeyedResults<String, Void> deleteAll(Collection<String> names) {
+        return delete(names).retriedWhileThrottled().await();
+    }
+
     /// Deletes topics by their names or by their ids.
     public <K> BulkCall<K, Void> delete(Collection<K> topics, Function<K, DeleteTopicsRequest.Topic> rowOf,
             Function<DeleteTopicsResponse.Topic, K> keyOf) {

@@ -9,6 +9,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
 import moldau.client.net.Links;
+import moldau.wire.Errors;
 import moldau.wire.message.DescribeProducersResponse;
 import moldau.wire.message.DescribeTransactionsRequest;
 import moldau.wire.message.DescribeTransactionsResponse;
@@ -62,6 +63,14 @@ public final class BulkTransactions {
                     Refused.check(row.errorCode(), partition.toString(), row.errorMessage());
                     return row.activeProducers();
                 });
+    }
+
+    /// Runs [#producers] for a tool, and blocks. A partition without a leader fails at once, and is not waited for.
+    public KeyedResults<TopicPartition, List<DescribeProducersResponse.Producer>> producersOfLed(
+            Collection<TopicPartition> partitions, int broker) {
+        return producers(partitions, broker).mapFailures(why -> why instanceof NotReady it
+                && it.why() instanceof Refused refused && refused.code() == Errors.LEADER_NOT_AVAILABLE ? refused : why)
+                .await();
     }
 
     private <V> BulkCall<String, V> call(

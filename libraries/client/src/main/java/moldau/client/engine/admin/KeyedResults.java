@@ -52,6 +52,15 @@ public final class KeyedResults<K, V> {
         return without(_ -> true);
     }
 
+    /// Returns the error of each key that has failed.
+    public Map<K, RuntimeException> failures() {
+        var failures = new LinkedHashMap<K, RuntimeException>();
+        results.forEach((key, result) -> {
+            if (result.failure != null) failures.put(key, result.failure);
+        });
+        return failures;
+    }
+
     private Map<K, V> without(Predicate<RuntimeException> isLeftOut) {
         var found = new LinkedHashMap<K, V>();
         results.forEach((key, result) -> {

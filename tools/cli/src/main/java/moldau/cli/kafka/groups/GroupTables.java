@@ -2,18 +2,21 @@ package moldau.cli.kafka.groups;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.cli.group.GroupRow;
+import moldau.cli.group.GroupRows;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
-import moldau.wire.message.FindCoordinatorResponse;
+import moldau.client.common.Node;
+import moldau.client.engine.admin.BulkGroups;
 
-/// The tables of `kafka-consumer-groups.sh --describe`: offsets, members or state of one group.
+/// The tables of `kafka-consumer-groups.sh --describe`: offsets, members or state of groups.
 final class GroupTables {
     private final Terminal terminal;
     private final PrintStream out;
@@ -27,17 +30,26 @@ final class GroupTables {
         this.cluster = cluster;
     }
 
-    void describe(String name) {
-        GroupDescription group = cluster.admin().groups().describe(name, false).group();
+    /// Prints the groups up to the first that cannot be described, and throws its error.
+    void describe(Collection<String> names) {
+        var found = new BulkGroups(cluster.admin().links()).describe(names, false).await();
+        boolean showsOffsets = !given.has("--state") && !given.has("--members");
+        GroupRows rows = GroupRows.withGaps(cluster.admin(), !showsOffsets ? List.of()
+                : found.successes().values().stream().map(each -> each.value().group()).toList());
+        for (String each : names) describe(found.get(each).value().group(), found.get(each).coordinator(), rows);
+    }
+
+    private void describe(GroupDescription group, Node coordinator, GroupRows rows) {
+        String name = group.group();
         switch (group.state()) {
             case "Empty" -> terminal.err().println("\nConsumer group '" + name + "' has no active members.");
             case "PreparingRebalance", "CompletingRebalance" ->
                     terminal.err().println("\nWarning: Consumer group '" + name + "' is rebalancing.");
             default -> {}
         }
-        if (given.has("--state")) state(group);
+        if (given.has("--state")) state(group, coordinator);
         else if (given.has("--members")) members(group);
-        else offsets(name, GroupRow.withGaps(cluster, group).stream().filter(GroupRow::isListedByKafka).toList());
+        else offsets(name, rows.of(group).stream().filter(GroupRow::isListedByKafka).toList());
     }
 
     private void offsets(String name, List<GroupRow> rows) {
@@ -70,9 +82,8 @@ final class GroupTables {
         return number < 0 ? "-" : Long.toString(number);
     }
 
-    private void state(GroupDescription group) {
-        FindCoordinatorResponse.Coordinator at = cluster.admin().groups().coordinator(group.group());
-        String coordinator = at.host() + ":" + at.port() + "  (" + at.nodeId() + ")";
+    private void state(GroupDescription group, Node at) {
+        String coordinator = at.host() + ":" + at.port() + "  (" + at.id() + ")";
         String format = "%-" + Math.max(15, group.group().length()) + "s %-" + Math.max(25, coordinator.length())
                 + "s %-20s %-20s " + (given.has("--verbose") ? "%5$-15s %6$-25s " : "") + "%7$s%n";
         out.println();

@@ -2,6 +2,7 @@ package moldau.cli.kafka.groups;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -18,6 +19,7 @@ import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkGroups;
 import moldau.state.group.consumer.TopicPatterns;
 import moldau.status.GroupPosition;
 import moldau.wire.Errors;
@@ -128,9 +130,10 @@ public final class KafkaConsumerGroups {
             for (ListGroupsResponse.Group each : all(groups)) names.add(each.groupId());
         }
         if (given.has("--describe")) {
-            for (String each : names) new GroupTables(terminal, given, cluster).describe(each);
+            new GroupTables(terminal, given, cluster).describe(names);
         } else if (given.has("--delete")) {
-            delete(terminal.out(), "consumer", List.copyOf(names), groups::delete);
+            var deleted = new BulkGroups(cluster.admin().links()).delete(names).await();
+            printDeletions(terminal.out(), "consumer", names, deleted::get);
         } else if (given.has("--reset-offsets")) {
             new OffsetReset(given, cluster.admin(), OffsetReset.Kind.CONSUMER).run(terminal, List.copyOf(names));
         } else {
@@ -189,12 +192,13 @@ public final class KafkaConsumerGroups {
     }
 
     /// @param kind of the groups, as a word
-    static void delete(PrintStream out, String kind, List<String> names, Consumer<String> deletion) {
+    /// @param outcome throws the refusal of a group that was not deleted
+    static void printDeletions(PrintStream out, String kind, Collection<String> names, Consumer<String> outcome) {
         var done = new ArrayList<String>();
         var failed = new TreeMap<String, String>();
         for (String each : names) {
             try {
-                deletion.accept(each);
+                outcome.accept(each);
                 done.add(each);
             } catch (Refused refused) {
                 failed.put(each, refused.words());

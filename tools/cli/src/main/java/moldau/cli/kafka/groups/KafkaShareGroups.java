@@ -3,6 +3,8 @@ package moldau.cli.kafka.groups;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -17,8 +19,11 @@ import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.common.Node;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.net.Links;
 import moldau.wire.Errors;
-import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
@@ -84,8 +89,8 @@ public final class KafkaShareGroups {
         var names = new TreeSet<>(given.all("--group"));
         if (given.has("--all-groups")) for (ListGroupsResponse.Group each : all()) names.add(each.groupId());
         if (given.has("--list")) list();
-        else if (given.has("--describe")) names.forEach(this::describe);
-        else if (given.has("--delete")) KafkaConsumerGroups.delete(out, "share", List.copyOf(names), this::delete);
+        else if (given.has("--describe")) describe(names);
+        else if (given.has("--delete")) delete(names);
         else if (given.has("--delete-offsets")) deleteOffsets(given.get("--group", ""));
         else new OffsetReset(given, cluster.admin(), OffsetReset.Kind.SHARE).run(terminal, List.copyOf(names));
     }
@@ -109,19 +114,24 @@ public final class KafkaShareGroups {
         for (ListGroupsResponse.Group each : found) out.printf(format, each.groupId(), each.groupState());
     }
 
-    private void describe(String name) {
-        ShareGroupDescribeResponse.Group group = groups.shares().describe(name, false);
+    private void describe(Set<String> names) {
+        Links links = cluster.admin().links();
+        var found = new BulkGroups(links).describeShare(names, false).await();
         boolean showsOffsets = !given.has("--state") && !given.has("--members");
-        if (!showsOffsets && group.members().isEmpty()) {
-            terminal.err().println("\nShare group '" + name + "' has no active members.");
+        var offsets = new BulkShareOffsets(links)
+                .offsets(showsOffsets ? found.successes().keySet() : Set.of(), _ -> null).await();
+        for (String name : names) {
+            ShareGroupDescribeResponse.Group group = found.get(name).value();
+            if (!showsOffsets && group.members().isEmpty()) {
+                terminal.err().println("\nShare group '" + name + "' has no active members.");
+            }
+            if (showsOffsets) offsets(name, offsets.get(name));
+            else if (given.has("--state")) state(group, found.get(name).coordinator());
+            else if (!group.members().isEmpty()) members(group);
         }
-        if (showsOffsets) offsets(name);
-        else if (given.has("--state")) state(group);
-        else if (!group.members().isEmpty()) members(group);
     }
 
-    private void offsets(String name) {
-        var offsets = groups.shares().offsets(name, null);
+    private void offsets(String name, Map<TopicPartition, ShareGroups.Standing> offsets) {
         if (offsets.isEmpty()) {
             out.println("\nShare group '" + name + "' has no offset information.");
             return;
@@ -136,9 +146,8 @@ public final class KafkaShareGroups {
         out.println();
     }
 
-    private void state(ShareGroupDescribeResponse.Group group) {
-        FindCoordinatorResponse.Coordinator at = groups.coordinator(group.groupId());
-        String coordinator = at.host() + ":" + at.port() + "  (" + at.nodeId() + ")";
+    private void state(ShareGroupDescribeResponse.Group group, Node at) {
+        String coordinator = at.host() + ":" + at.port() + "  (" + at.id() + ")";
         String format = "%n" + column(Stream.of(group.groupId())) + " %-" + Math.max(25, coordinator.length())
                 + "s %-15s "
                 + (given.has("--verbose") ? "%4$-12s %5$-17s " : "") + "%6$s";
@@ -165,12 +174,17 @@ public final class KafkaShareGroups {
         out.println();
     }
 
-    /// Deletes a share group, and refuses to delete a group of any other type.
-    private void delete(String name) {
-        if (all().stream().noneMatch(each -> each.groupId().equals(name))) {
-            throw new Refused(Errors.GROUP_ID_NOT_FOUND, "", "Group '" + name + "' is not a share group.");
-        }
-        groups.delete(name);
+    /// Deletes share groups, and refuses to delete a group of any other type.
+    private void delete(Set<String> names) {
+        var existing = new TreeSet<>(all().stream().map(ListGroupsResponse.Group::groupId).toList());
+        existing.retainAll(names);
+        var deleted = new BulkGroups(cluster.admin().links()).delete(existing).await();
+        KafkaConsumerGroups.printDeletions(out, "share", names, name -> {
+            if (!existing.contains(name)) {
+                throw new Refused(Errors.GROUP_ID_NOT_FOUND, "", "Group '" + name + "' is not a share group.");
+            }
+            deleted.get(name);
+        });
     }
 
     private void deleteOffsets(String name) {

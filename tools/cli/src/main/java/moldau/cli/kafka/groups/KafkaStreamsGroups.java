@@ -2,8 +2,11 @@ package moldau.cli.kafka.groups;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -17,8 +20,12 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
+import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -110,18 +117,12 @@ public final class KafkaStreamsGroups {
     private boolean act() {
         var names = new TreeSet<>(given.all("--group"));
         if (given.has("--all-groups")) for (ListGroupsResponse.Group each : all()) names.add(each.groupId());
-        if (given.has("--describe")) return describe(names);
+        if (given.has("--describe")) return StreamsGroupTables.describe(terminal, given, admin, names);
         if (given.has("--delete")) delete(List.copyOf(names));
         else if (given.has("--reset-offsets")) reset(List.copyOf(names));
         else if (given.has("--delete-offsets")) deleteOffsets(names.getFirst());
         else list();
         return true;
-    }
-
-    private boolean describe(SortedSet<String> names) {
-        boolean isAll = true;
-        for (String each : names) isAll &= new StreamsGroupTables(terminal, given, admin, each).describe();
-        return isAll;
     }
 
     private List<ListGroupsResponse.Group> all() {
@@ -141,31 +142,46 @@ public final class KafkaStreamsGroups {
     }
 
     /// The partitions of its source topics that a group has offsets for.
-    static List<TopicPartition> committedInputs(Groups groups, String name) {
+    static List<TopicPartition> committedInputs(StreamsGroups.Running group, Set<TopicPartition> committed) {
         var sources = new TreeSet<String>();
-        for (var each : groups.streams().describe(name).subtopologies()) sources.addAll(each.sourceTopics());
-        return groups.committed(name).keySet().stream().filter(each -> sources.contains(each.topic())).toList();
+        for (var each : group.subtopologies()) sources.addAll(each.sourceTopics());
+        return committed.stream().filter(each -> sources.contains(each.topic())).toList();
     }
 
     /// Returns the topology's repartition and changelog topics that have the names of internal topics. A source topic
     /// can serve as a changelog, and is excluded so that it is never deleted.
-    private SortedSet<String> internalTopics(String name) {
+    private static SortedSet<String> internalTopics(StreamsGroups.Running group) {
         var named = new TreeSet<String>();
         var sources = new TreeSet<String>();
-        for (var each : groups.streams().describe(name).subtopologies()) {
+        for (var each : group.subtopologies()) {
             sources.addAll(each.sourceTopics());
             for (var topic : each.repartitionSourceTopics()) named.add(topic.name());
             for (var topic : each.stateChangelogTopics()) named.add(topic.name());
         }
         named.removeAll(sources);
-        return InternalTopics.of(name, List.of(), named);
+        return InternalTopics.of(group.group().groupId(), List.of(), named);
     }
 
-    /// Deletes the topics, and returns false as soon as a deletion fails.
-    private boolean deleteTopics(String name, SortedSet<String> topics) {
+    /// Describes the groups only if the options ask for a deletion of topics.
+    private KeyedResults<String, SortedSet<String>> internalTopics(Collection<String> names) {
+        return new BulkGroups(admin.links()).running(deletesTopics() ? names : List.of())
+                .map(each -> internalTopics(each.value()));
+    }
+
+    private boolean deletesTopics() {
+        return given.has(ALL_INTERNAL) || given.has(SOME_INTERNAL);
+    }
+
+    /// Deletes the topics of each group, and returns the groups whose topics are all gone.
+    private List<String> deleteTopics(SortedMap<String, SortedSet<String>> topics) {
+        var deleted = new BulkTopics(admin.links()).deleteAll(topics.values().stream().flatMap(Set::stream).toList());
+        return topics.keySet().stream().filter(name -> areGone(name, topics.get(name), deleted)).toList();
+    }
+
+    private boolean areGone(String name, Set<String> topics, KeyedResults<String, Void> deleted) {
         for (String each : topics) {
             try {
-                admin.deleteTopic(each);
+                deleted.get(each);
             } catch (Refused refused) {
                 if (refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
                 out.println("\nError: Deleting internal topics for group '" + name + "' failed due to "
@@ -177,18 +193,22 @@ public final class KafkaStreamsGroups {
     }
 
     private void delete(List<String> names) {
-        var existing = all().stream().map(ListGroupsResponse.Group::groupId).toList();
+        var existing = new TreeSet<>(all().stream().map(ListGroupsResponse.Group::groupId).toList());
+        existing.retainAll(Set.copyOf(names));
+        var internal = internalTopics(existing);
+        var outcomes = new BulkGroups(admin.links())
+                .delete(deletesTopics() ? internal.successes().keySet() : existing).await();
         var deleted = new TreeMap<String, SortedSet<String>>();
-        KafkaConsumerGroups.delete(out, "streams", names, name -> {
+        KafkaConsumerGroups.printDeletions(out, "streams", names, name -> {
             if (!existing.contains(name)) {
                 throw new Refused(Errors.GROUP_ID_NOT_FOUND, "",
                         "Group '" + name + "' does not exist or is not a streams group.");
             }
-            SortedSet<String> topics = given.has(ALL_INTERNAL) ? internalTopics(name) : new TreeSet<>();
-            groups.delete(name);
+            SortedSet<String> topics = deletesTopics() ? internal.get(name) : new TreeSet<>();
+            outcomes.get(name);
             deleted.put(name, topics);
         });
-        List<String> cleared = deleted.keySet().stream().filter(each -> deleteTopics(each, deleted.get(each))).toList();
+        List<String> cleared = deleteTopics(deleted);
         if (given.has(ALL_INTERNAL) && !cleared.isEmpty()) {
             out.println("Deletion of associated internal topics of the streams groups ('"
                     + String.join("', '", cleared) + "') was successful.");
@@ -199,9 +219,9 @@ public final class KafkaStreamsGroups {
         // Validate the internal topic names before resetting offsets, so that a wrong name changes nothing.
         var doomed = new TreeMap<String, SortedSet<String>>();
         var strange = new TreeSet<>(given.all(SOME_INTERNAL));
+        var internal = internalTopics(names);
         for (String each : names) {
-            SortedSet<String> topics =
-                    given.has(ALL_INTERNAL) || given.has(SOME_INTERNAL) ? internalTopics(each) : new TreeSet<>();
+            SortedSet<String> topics = deletesTopics() ? internal.get(each) : new TreeSet<>();
             if (given.has(SOME_INTERNAL)) topics.retainAll(given.all(SOME_INTERNAL));
             strange.removeAll(topics);
             doomed.put(each, topics);
@@ -211,12 +231,14 @@ public final class KafkaStreamsGroups {
                     + String.join(", ", names));
         }
         var done = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS).run(terminal, names);
-        for (String each : done) deleteTopics(each, doomed.get(each));
+        doomed.keySet().retainAll(done);
+        deleteTopics(doomed);
     }
 
     private void deleteOffsets(String name) {
         var missing = new ArrayList<String>();
-        List<TopicPartition> partitions = given.has("--all-input-topics") ? committedInputs(groups, name)
+        List<TopicPartition> partitions = given.has("--all-input-topics")
+                ? committedInputs(groups.streams().describe(name), groups.committed(name).keySet())
                 : Topics.named(given, given.all("--input-topic"), admin, missing);
         KafkaConsumerGroups.deleteOffsets(out, groups, name, partitions, missing);
     }

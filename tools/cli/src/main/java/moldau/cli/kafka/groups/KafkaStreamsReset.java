@@ -1,7 +1,6 @@
 package moldau.cli.kafka.groups;
 
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -20,6 +19,7 @@ import moldau.client.GroupDescription;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -101,7 +101,7 @@ public final class KafkaStreamsReset {
         boolean areAllThere = seek(topics);
         out.println("Deleting " + (given.has("--internal-topics") ? "specified" : "inferred") + " internal topics "
                 + internal);
-        if (!isDry) internal.forEach(admin::deleteTopic);
+        if (!isDry) new BulkTopics(admin.links()).deleteAll(internal).all();
         out.println("Done.");
         return areAllThere;
     }
@@ -170,19 +170,15 @@ public final class KafkaStreamsReset {
     /// Returns the partitions of the topics that exist, and prints each missing topic with the prefix `label`.
     private List<TopicPartition> partitions(String kind, String label, List<String> topics, List<String> existing) {
         if (!existing.containsAll(topics)) out.println("Following " + kind + " topics are not found, skipping them");
-        var partitions = new ArrayList<TopicPartition>();
-        for (String each : topics) {
-            if (existing.contains(each)) partitions.addAll(admin.partitions(each));
-            else out.println(label + each);
-        }
-        return partitions;
+        for (String each : topics) if (!existing.contains(each)) out.println(label + each);
+        return new BulkTopics(admin.links()).allPartitions(topics.stream().filter(existing::contains).toList());
     }
 
     private SortedMap<TopicPartition, Long> targets(List<TopicPartition> partitions) {
         if (SCENARIOS.stream().noneMatch(given::has)) return admin.offsets(partitions, Admin.EARLIEST);
         var reset = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS);
         if (!given.has("--from-file")) return reset.fromOptions(terminal, id, partitions).planned();
-        SortedMap<TopicPartition, Long> offsets = reset.fromFile(id, false).planned();
+        SortedMap<TopicPartition, Long> offsets = reset.fromFile(id).planned();
         offsets.keySet().retainAll(partitions);
         return offsets;
     }

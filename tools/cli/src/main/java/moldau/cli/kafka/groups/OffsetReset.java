@@ -10,20 +10,26 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoField;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import moldau.base.settings.SavedText;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.BulkTopics;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
 import moldau.wire.Errors;
@@ -41,7 +47,6 @@ final class OffsetReset {
 
     private final Arguments given;
     private final Admin admin;
-    private final Groups groups;
     private final Kind kind;
 
     /// Of groups, with the options by which their tool names some topics, and all.
@@ -63,7 +68,6 @@ final class OffsetReset {
         this.kind = kind;
         this.given = given;
         this.admin = admin;
-        this.groups = admin.groups();
     }
 
     /// Adds those that say where to.
@@ -106,14 +110,21 @@ final class OffsetReset {
     ///
     /// @return the groups that have no members
     Set<String> run(Terminal terminal, List<String> names) {
+        Map<String, String> active = activeStates(names);
+        Map<String, OffsetPlan> plans = OffsetPlan.ofAll(
+                admin, names.stream().filter(each -> !active.containsKey(each)).toList(), kind == Kind.SHARE);
+        OffsetPlan.moveAll(admin, moves(plans, names.size() > 1));
         Map<String, SortedMap<TopicPartition, Long>> then = new TreeMap<>();
         for (String name : names) {
-            if (!isInactive(terminal, name)) continue;
-            OffsetPlan plan = given.has("--from-file")
-                    ? fromFile(name, names.size() > 1) : fromOptions(terminal, name, partitions(name));
-            if (given.has("--execute")) plan.apply();
-            then.put(name, plan.planned());
+            if (active.containsKey(name)) {
+                terminal.out().println("\nError: Assignments can only be reset if the group '" + name
+                        + "' is inactive, but the current state is " + active.get(name) + ".");
+                continue;
+            }
+            warnOfEmptyPartitions(terminal, plans.get(name));
+            then.put(name, plans.get(name).planned());
         }
+        if (given.has("--execute")) OffsetPlan.applyAll(admin, plans.values());
         if (given.has("--export")) export(terminal, then);
         else table(terminal, then);
         return then.keySet();
@@ -141,27 +152,38 @@ final class OffsetReset {
                 terminal.out().printf(format, name, each.topic(), each.partition(), offset)));
     }
 
-    /// Members would go on from where they are: of a group that has any, nothing is changed.
-    private boolean isInactive(Terminal terminal, String name) {
-        String state;
-        try {
-            state = switch (kind) {
-                case CONSUMER -> groups.describe(name, false).group().state();
-                case SHARE -> groups.shares().describe(name, false).groupState();
-                case STREAMS -> groups.streams().describe(name).group().groupState();
-            };
-        } catch (Refused refused) {
-            if (refused.code() == Errors.GROUP_ID_NOT_FOUND) return true;
-            throw refused;
+    /// Returns the state of each group that has members. These would go on from where they are, so it is not changed.
+    private Map<String, String> activeStates(List<String> names) {
+        var bulk = new BulkGroups(admin.links());
+        KeyedResults<String, String> states = switch (kind) {
+            case CONSUMER -> bulk.describe(names, false).await().map(it -> it.value().group().state());
+            case SHARE -> bulk.describeShare(names, false).await().map(it -> it.value().groupState());
+            case STREAMS -> bulk.running(names).map(it -> it.value().group().groupState());
+        };
+        var active = new TreeMap<>(states.allExcept(Errors.GROUP_ID_NOT_FOUND));
+        active.values().removeAll(Set.of("Empty", "Dead"));
+        return active;
+    }
+
+    private Map<OffsetPlan, Map<TopicPartition, Target>> moves(Map<String, OffsetPlan> plans, boolean isOfMany) {
+        var moves = new LinkedHashMap<OffsetPlan, Map<TopicPartition, Target>>();
+        if (given.has("--from-file")) {
+            plans.forEach((name, plan) -> moves.put(plan, targetsInFile(name, isOfMany)));
+        } else if (!plans.isEmpty()) {
+            Function<String, Collection<TopicPartition>> partitions = partitions(plans);
+            Target target = target();
+            plans.forEach((name, plan) -> moves.put(plan, targets(plan, partitions.apply(name), target)));
         }
-        if (state.equals("Empty") || state.equals("Dead")) return true;
-        terminal.out().println("\nError: Assignments can only be reset if the group '" + name
-                + "' is inactive, but the current state is " + state + ".");
-        return false;
+        return moves;
+    }
+
+    /// Where the file wants one group to read on.
+    OffsetPlan fromFile(String name) {
+        return new OffsetPlan(admin, name, kind == Kind.SHARE).move(targetsInFile(name, false));
     }
 
     /// `topic,partition,offset` lines, for one group, or `group,topic,partition,offset`.
-    OffsetPlan fromFile(String name, boolean isOfMany) {
+    private Map<TopicPartition, Target> targetsInFile(String name, boolean isOfMany) {
         String file = given.get("--from-file", "");
         var wanted = new TreeMap<TopicPartition, Target>();
         int number = 0;
@@ -182,22 +204,32 @@ final class OffsetReset {
             throw new IllegalArgumentException(file + " has lines that are not topic,partition,offset,"
                     + " the first of them line " + number);
         }
-        return new OffsetPlan(admin, name, kind == Kind.SHARE).move(wanted);
+        return wanted;
     }
 
     /// Where the options want these partitions to be read on.
     OffsetPlan fromOptions(Terminal terminal, String name, List<TopicPartition> partitions) {
         var plan = new OffsetPlan(admin, name, kind == Kind.SHARE);
+        warnOfEmptyPartitions(terminal, plan.move(targets(plan, partitions, target())));
+        return plan;
+    }
+
+    private Map<TopicPartition, Target> targets(OffsetPlan plan, Collection<TopicPartition> partitions, Target target) {
+        var targets = new TreeMap<TopicPartition, Target>();
         for (TopicPartition each : partitions) {
+            targets.put(each, target);
             if (plan.current().containsKey(each) || !given.has("--shift-by")) continue;
             throw new IllegalArgumentException("Cannot shift offset for partition " + each
                     + " since there is no current committed offset");
         }
-        for (TopicPartition each : plan.move(partitions, target()).withoutRecordAtTime()) {
+        return targets;
+    }
+
+    private static void warnOfEmptyPartitions(Terminal terminal, OffsetPlan plan) {
+        for (TopicPartition each : plan.withoutRecordAtTime()) {
             terminal.out().println("\nWarn: Partition " + each.partition() + " from topic " + each.topic()
                     + " is empty. Falling back to latest known offset.");
         }
-        return plan;
     }
 
     private Target target() {
@@ -208,21 +240,33 @@ final class OffsetReset {
         return given.has("--shift-by") ? new Target.Shift(given.number("--shift-by", 0)) : new Target.Current();
     }
 
-    private List<TopicPartition> partitions(String name) {
-        if (given.has(kind.all)) {
-            return switch (kind) {
-                case CONSUMER -> List.copyOf(groups.committed(name).keySet());
-                case SHARE -> List.copyOf(groups.shares().offsets(name, null).keySet());
-                case STREAMS -> KafkaStreamsGroups.committedInputs(groups, name);
-            };
+    /// Returns the partitions to reset, by the name of the group.
+    private Function<String, Collection<TopicPartition>> partitions(Map<String, OffsetPlan> plans) {
+        if (!given.has(kind.all)) {
+            List<TopicPartition> named = namedPartitions();
+            return _ -> named;
         }
+        return switch (kind) {
+            case CONSUMER -> name -> plans.get(name).current().keySet();
+            case SHARE -> {
+                var offsets = new BulkShareOffsets(admin.links()).offsets(plans.keySet(), _ -> null).await();
+                yield name -> offsets.get(name).keySet();
+            }
+            case STREAMS -> {
+                var running = new BulkGroups(admin.links()).running(plans.keySet());
+                yield name -> KafkaStreamsGroups.committedInputs(
+                        running.get(name).value(), plans.get(name).current().keySet());
+            }
+        };
+    }
+
+    private List<TopicPartition> namedPartitions() {
         var missing = new ArrayList<String>();
         List<TopicPartition> named = Topics.named(given, given.all(kind.some), admin, missing);
         if (!missing.isEmpty()) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "", null);
-        var unknown = new ArrayList<String>();
-        for (TopicPartition each : named) {
-            if (!admin.partitions(each.topic()).contains(each)) unknown.add(each.toString());
-        }
+        var existing = Set.copyOf(
+                new BulkTopics(admin.links()).allPartitions(named.stream().map(TopicPartition::topic).toList()));
+        var unknown = named.stream().filter(each -> !existing.contains(each)).map(TopicPartition::toString).toList();
         if (!unknown.isEmpty()) {
             throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "",
                     "The partitions \"" + String.join(",", unknown) + "\" do not exist");

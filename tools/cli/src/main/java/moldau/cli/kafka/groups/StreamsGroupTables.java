@@ -3,8 +3,10 @@ package moldau.cli.kafka.groups;
 import static moldau.cli.kafka.groups.KafkaShareGroups.column;
 
 import java.io.PrintStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +16,11 @@ import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.StreamsGroups;
 import moldau.client.TopicPartition;
-import moldau.wire.message.FindCoordinatorResponse;
+import moldau.client.common.Node;
+import moldau.client.engine.admin.BulkGroups;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.Coordinated;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupDescribeResponse.Assignment;
 import moldau.wire.message.StreamsGroupDescribeResponse.Member;
@@ -23,39 +29,43 @@ import moldau.wire.message.StreamsGroupDescribeResponse.Tasks;
 /// `--describe` of `kafka-streams-groups.sh`, for one group.
 final class StreamsGroupTables {
     private final PrintStream out;
-    private final Arguments given;
-    private final Admin admin;
+    private final Node coordinatedBy;
     private final String name;
     private final StreamsGroups.Running running;
     private final StreamsGroupDescribeResponse.Group group;
     private final boolean isVerbose;
 
-    StreamsGroupTables(Terminal terminal, Arguments given, Admin admin, String name) {
+    private record LogBounds(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
+
+    private StreamsGroupTables(Terminal terminal, Arguments given, Coordinated<StreamsGroups.Running> found) {
         this.out = terminal.out();
-        this.given = given;
-        this.admin = admin;
-        this.name = name;
-        this.running = admin.groups().streams().describe(name);
+        this.coordinatedBy = found.coordinator();
+        this.running = found.value();
         this.group = running.group();
+        this.name = group.groupId();
         this.isVerbose = given.has("--verbose");
     }
 
+    /// Prints the groups up to the first that cannot be described, and throws its error.
+    ///
     /// @return false if what was asked for cannot be shown
-    boolean describe() {
-        if (given.has("--topology")) {
-            out.println("\nError: No topology description is stored for streams group '" + name + "'.");
-            return false;
-        }
-        if (given.has("--state")) state();
-        else if (given.has("--members")) members();
-        else offsets();
-        return true;
+    static boolean describe(Terminal terminal, Arguments given, Admin admin, Collection<String> names) {
+        var tables =
+                new BulkGroups(admin.links()).running(names).map(each -> new StreamsGroupTables(terminal, given, each));
+        if (given.has("--topology")) names.forEach(each -> tables.get(each).topology());
+        else if (given.has("--state")) names.forEach(each -> tables.get(each).state());
+        else if (given.has("--members")) names.forEach(each -> tables.get(each).members());
+        else offsets(admin, names, tables);
+        return names.isEmpty() || !given.has("--topology");
+    }
+
+    private void topology() {
+        out.println("\nError: No topology description is stored for streams group '" + name + "'.");
     }
 
     private void state() {
         if (group.members().isEmpty()) out.println("\nError: Streams group '" + name + "' has no active members.");
-        FindCoordinatorResponse.Coordinator at = admin.groups().coordinator(name);
-        String coordinator = at.host() + ":" + at.port() + " (" + at.nodeId() + ")";
+        String coordinator = coordinatedBy.host() + ":" + coordinatedBy.port() + " (" + coordinatedBy.id() + ")";
         String assignor = group.assignorName() == null ? "" : group.assignorName();
         String format = column(Stream.of(name)) + " %-" + Math.max(25, coordinator.length()) + "s "
                 + column(Stream.of(assignor)) + " %-25s " + (isVerbose ? "%5$-15s %6$-25s " : "") + "%7$s%n";
@@ -93,15 +103,25 @@ final class StreamsGroupTables {
                 .collect(Collectors.joining("", role + ": ", ""));
     }
 
-    /// Prints the lag of all assigned or committed partitions, so that a stopped group shows its lag too.
-    private void offsets() {
-        Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(name);
+    private static void offsets(Admin admin, Collection<String> names, KeyedResults<String, StreamsGroupTables> all) {
+        var committed = new BulkOffsets(admin.links()).committed(all.successes().keySet()).await();
+        var shown = new TreeSet<TopicPartition>();
+        committed.successes().forEach((name, offsets) -> shown.addAll(all.get(name).partitions(offsets)));
+        var bounds = new LogBounds(admin.offsets(shown, Admin.EARLIEST), admin.offsets(shown, Admin.LATEST));
+        for (String each : names) all.get(each).offsets(committed.get(each), bounds);
+    }
+
+    /// Returns all assigned or committed partitions, so that a stopped group shows its lag too.
+    private Set<TopicPartition> partitions(Map<TopicPartition, Groups.Committed> committed) {
         var partitions = new TreeSet<>(committed.keySet());
         partitions.removeIf(each -> each.partition() >= running.partitions().getOrDefault(each.topic(), 0));
         for (Member each : group.members()) partitions.addAll(running.inputs(each.assignment()));
+        return partitions;
+    }
+
+    private void offsets(Map<TopicPartition, Groups.Committed> committed, LogBounds log) {
+        Set<TopicPartition> partitions = partitions(committed);
         if (partitions.isEmpty()) return;
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         String format = column(Stream.of(name)) + " " + column(partitions.stream().map(TopicPartition::topic))
                 + " %-10s " + (isVerbose ? "%-15s %-15s %-15s %-15s%n" : "%7$s%n");
         out.printf(format, "GROUP", "TOPIC", "PARTITION", "CURRENT-OFFSET", "LEADER-EPOCH", "LOG-END-OFFSET",
@@ -109,8 +129,8 @@ final class StreamsGroupTables {
         for (TopicPartition each : partitions) {
             Groups.Committed at = committed.get(each);
             out.printf(format, name, each.topic(), each.partition(), at == null ? "-" : at.offset(),
-                    GroupTables.dash(at == null ? -1 : at.leaderEpoch()), ends.get(each),
-                    ends.get(each) - (at == null ? starts.get(each) : at.offset()));
+                    GroupTables.dash(at == null ? -1 : at.leaderEpoch()), log.ends.get(each),
+                    log.ends.get(each) - (at == null ? log.starts.get(each) : at.offset()));
         }
     }
 }

@@ -6,6 +6,7 @@ import moldau.cli.options.Arguments;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkTopics;
 import moldau.wire.Errors;
 
 /// What `--topic clicks` and `--topic clicks:0,1` name.
@@ -22,6 +23,8 @@ final class Topics {
     /// As above, of the values of some other option.
     static List<TopicPartition> named(Arguments given, List<String> texts, Admin admin, List<String> missing) {
         var partitions = new ArrayList<TopicPartition>();
+        var ofTopics = new BulkTopics(admin.links())
+                .partitions(texts.stream().filter(each -> !each.contains(":")).toList()).await();
         for (String each : texts) {
             int colon = each.indexOf(':');
             if (colon >= 0) {
@@ -29,7 +32,7 @@ final class Topics {
                 continue;
             }
             try {
-                partitions.addAll(admin.partitions(each));
+                partitions.addAll(ofTopics.get(each));
             } catch (Refused refused) {
                 if (refused.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION) throw refused;
                 missing.add(each);

@@ -3,13 +3,16 @@ package moldau.cli.kafka.reassign;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.client.Replicas;
 import moldau.client.TopicPartition;
+import moldau.client.common.TopicPartitionReplica;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 
@@ -19,7 +22,7 @@ final class DirectoryMoves {
     private static final long RETRY_MS = 100;
 
     private final PrintStream out;
-    private final Replicas replicas;
+    private final BulkLogDirs logDirs;
     private final SortedMap<Replica, String> wanted = new TreeMap<>();
 
     /// One replica, as the tool writes it.
@@ -44,9 +47,9 @@ final class DirectoryMoves {
     /// @param future where it goes; null if it stays
     private record Place(String current, String future) {}
 
-    DirectoryMoves(PrintStream out, Replicas replicas, ReassignmentFile file) {
+    DirectoryMoves(PrintStream out, BulkLogDirs logDirs, ReassignmentFile file) {
         this.out = out;
-        this.replicas = replicas;
+        this.logDirs = logDirs;
         file.directories().forEach((partition, of) ->
                 of.forEach((broker, directory) -> wanted.put(new Replica(partition, broker), directory)));
     }
@@ -71,18 +74,19 @@ final class DirectoryMoves {
 
     /// Takes away what has begun.
     private void ask(SortedMap<Replica, String> pending) {
-        var byBroker = new TreeMap<Integer, Map<TopicPartition, String>>();
-        pending.forEach((replica, directory) -> byBroker
-                .computeIfAbsent(replica.broker(), _ -> new TreeMap<>()).put(replica.partition(), directory));
-        byBroker.forEach((broker, moves) -> replicas.moveInside(broker, moves).forEach((partition, outcome) -> {
-            var replica = new Replica(partition, broker);
-            if (outcome.error() == Errors.NONE) {
+        var moves = new LinkedHashMap<TopicPartitionReplica, String>();
+        pending.forEach((it, directory) -> moves.put(
+                new TopicPartitionReplica(it.partition().topic(), it.partition().partition(), it.broker()), directory));
+        var errors = logDirs.move(moves).await();
+        for (TopicPartitionReplica each : moves.keySet()) {
+            var replica = new Replica(new TopicPartition(each.topic(), each.partition()), each.brokerId());
+            if (errors.get(each) == Errors.NONE) {
                 out.println("Successfully started moving log directory to " + pending.remove(replica)
-                        + " for replica " + partition + " with broker " + broker + " ");
-            } else if (outcome.error() != Errors.REPLICA_NOT_AVAILABLE) {
+                        + " for replica " + replica.partition() + " with broker " + replica.broker() + " ");
+            } else if (errors.get(each) != Errors.REPLICA_NOT_AVAILABLE) {
                 throw failed("Failed to alter dir for " + replica);
             }
-        }));
+        }
     }
 
     private static Failure failed(String why) {
@@ -91,8 +95,10 @@ final class DirectoryMoves {
 
     private Map<Replica, Place> places() {
         var found = new HashMap<Replica, Place>();
-        for (int broker : wanted.keySet().stream().map(Replica::broker).distinct().toList()) {
-            for (var directory : replicas.logDirs(broker)) {
+        List<Integer> brokers = wanted.keySet().stream().map(Replica::broker).distinct().toList();
+        var described = logDirs.describe(brokers).await();
+        for (int broker : brokers) {
+            for (var directory : described.get(broker)) {
                 for (var topic : directory.topics()) {
                     for (var row : topic.partitions()) {
                         var replica = new Replica(new TopicPartition(topic.name(), row.partitionIndex()), broker);

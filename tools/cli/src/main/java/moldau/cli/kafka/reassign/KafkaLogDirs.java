@@ -14,6 +14,7 @@ import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsResponse;
 
@@ -52,10 +53,11 @@ public final class KafkaLogDirs {
         }
         Set<String> topics = given.has("--topic-list") ? Set.copyOf(words(given, "--topic-list")) : Set.of();
         terminal.out().println("Querying brokers for log directories information");
+        var logDirs = new BulkLogDirs(cluster.admin().links()).describe(brokers).await();
         var json = new Json().begin().beginList("brokers");
         for (int broker : brokers) {
             json.begin().put("broker", broker).beginList("logDirs");
-            for (var each : cluster.admin().replicas().logDirs(broker)) add(json, each, topics);
+            for (var each : logDirs.get(broker)) add(json, each, topics);
             json.endList().end();
         }
         json.endList().put("version", 1).end();

@@ -22,6 +22,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Replicas;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkLogDirs;
 import moldau.wire.Errors;
 import moldau.wire.message.ListPartitionReassignmentsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -76,7 +77,7 @@ final class Reassignment {
     }
 
     private DirectoryMoves inside(ReassignmentFile file) {
-        return new DirectoryMoves(out, replicas(), file);
+        return new DirectoryMoves(out, new BulkLogDirs(cluster.admin().links()), file);
     }
 
     private long timeoutMs() {
@@ -237,14 +238,15 @@ final class Reassignment {
     /// The directory of each replica, as far as brokers that can be reached tell.
     private Map<TopicPartition, Map<Integer, String>> directories(Set<TopicPartition> partitions) {
         var found = new TreeMap<TopicPartition, Map<Integer, String>>();
-        for (var broker : cluster.admin().describeCluster().brokers()) {
-            for (var directory : replicas().logDirs(broker.brokerId())) {
+        var brokers = cluster.admin().describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+        var logDirs = new BulkLogDirs(cluster.admin().links()).describe(brokers).await();
+        for (int broker : brokers) {
+            for (var directory : logDirs.get(broker)) {
                 for (var topic : directory.topics()) {
                     for (var row : topic.partitions()) {
                         var at = new TopicPartition(topic.name(), row.partitionIndex());
                         if (row.isFutureKey() || !partitions.contains(at)) continue;
-                        found.computeIfAbsent(at, _ -> new LinkedHashMap<>())
-                                .put(broker.brokerId(), directory.logDir());
+                        found.computeIfAbsent(at, _ -> new LinkedHashMap<>()).put(broker, directory.logDir());
                     }
                 }
             }

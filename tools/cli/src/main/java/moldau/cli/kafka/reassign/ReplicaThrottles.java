@@ -11,25 +11,31 @@ import static moldau.balance.ThrottleSettings.list;
 
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import moldau.client.Admin;
 import moldau.client.Admin.ConfigOp;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.KeyedResults;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.ListPartitionReassignmentsResponse.Partition;
 
 /// The configs that hold a reassignment back (KIP-73): which replicas, by topic, and how fast, by broker.
 final class ReplicaThrottles {
     private final Admin admin;
+    private final BulkConfigs configs;
     private final PrintStream out;
 
     ReplicaThrottles(Admin admin, PrintStream out) {
         this.admin = admin;
+        this.configs = new BulkConfigs(admin.links());
         this.out = out;
     }
 
@@ -57,16 +63,21 @@ final class ReplicaThrottles {
             brokers.addAll(wanted);
         });
         if (between >= 0) {
-            sources.forEach((topic, pairs) -> {
+            var others = new TreeMap<String, List<String>>();
+            for (TopicPartition each : moving.keySet()) {
+                if (plan.containsKey(each) || !sources.containsKey(each.topic())) continue;
+                others.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition() + ":");
+            }
+            var present = configs.describe(Admin.TOPIC, others.keySet(), List.of(LEADER_REPLICAS, FOLLOWER_REPLICAS))
+                    .await().all();
+            alter(Admin.TOPIC, sources.keySet(), topic -> {
+                var now = present.getOrDefault(topic, List.of());
                 var ops = new ArrayList<ConfigOp>();
-                List<String> others = moving.keySet().stream()
-                        .filter(each -> each.topic().equals(topic) && !plan.containsKey(each))
-                        .map(each -> each.partition() + ":").toList();
-                ops.add(listing(topic, LEADER_REPLICAS, pairs, others));
+                ops.add(listing(now, LEADER_REPLICAS, sources.get(topic), others.get(topic)));
                 Set<String> to = targets.get(topic);
-                if (to != null) ops.add(listing(topic, FOLLOWER_REPLICAS, to, others));
-                admin.alterConfigs(Admin.TOPIC, topic, ops);
-            });
+                if (to != null) ops.add(listing(now, FOLLOWER_REPLICAS, to, others.get(topic)));
+                return ops;
+            }).all();
             rate(brokers, between, LEADER_RATE, FOLLOWER_RATE);
             out.println("The inter-broker throttle limit was set to " + between + " B/s");
         }
@@ -77,8 +88,9 @@ final class ReplicaThrottles {
     }
 
     /// Sets a list of throttled replicas to `pairs`, and to those present entries that begin with one of `kept`.
-    private ConfigOp listing(String topic, String key, Set<String> pairs, List<String> kept) {
-        List<String> present = kept.isEmpty() ? List.of() : admin.configs(Admin.TOPIC, topic, List.of(key)).stream()
+    private static ConfigOp listing(
+            List<DescribeConfigsResponse.Config> now, String key, Set<String> pairs, List<String> kept) {
+        List<String> present = now.stream().filter(each -> each.name().equals(key))
                 .flatMap(each -> entries(each.value()).stream()).toList();
         var all = new TreeSet<>(pairs);
         for (String each : present) if (kept.contains(each.substring(0, each.indexOf(':') + 1))) all.add(each);
@@ -86,11 +98,15 @@ final class ReplicaThrottles {
     }
 
     private void rate(Set<Integer> brokers, long perSecond, String... keys) {
-        for (int each : brokers) {
-            var ops = new ArrayList<ConfigOp>();
-            for (String key : keys) ops.add(new ConfigOp(key, ConfigOp.SET, Long.toString(perSecond)));
-            admin.alterConfigs(Admin.BROKER, Integer.toString(each), ops);
-        }
+        var ops = new ArrayList<ConfigOp>();
+        for (String key : keys) ops.add(new ConfigOp(key, ConfigOp.SET, Long.toString(perSecond)));
+        alter(Admin.BROKER, brokers, _ -> ops).all();
+    }
+
+    private <K> KeyedResults<K, Void> alter(byte type, Set<K> names, Function<K, List<ConfigOp>> ops) {
+        var changes = new LinkedHashMap<K, List<ConfigOp>>();
+        for (K each : names) changes.put(each, ops.apply(each));
+        return configs.alter(type, changes, false).await();
     }
 
     /// On all brokers, and for some topics. Of those that are gone there is nothing to clear.
@@ -99,18 +115,11 @@ final class ReplicaThrottles {
         for (var each : admin.describeCluster().brokers()) brokers.add(each.brokerId());
         out.println("Clearing broker-level throttles on broker" + Reassignment.plural(brokers.size())
                 + " " + Reassignment.comma(brokers));
-        for (int each : brokers) {
-            admin.alterConfigs(Admin.BROKER, Integer.toString(each), deleted(LEADER_RATE, FOLLOWER_RATE, DIRECTORIES_RATE));
-        }
+        alter(Admin.BROKER, brokers, _ -> deleted(LEADER_RATE, FOLLOWER_RATE, DIRECTORIES_RATE)).all();
         out.println("Clearing topic-level throttles on topic" + Reassignment.plural(topics.size())
                 + " " + Reassignment.comma(topics));
-        for (String each : topics) {
-            try {
-                admin.alterConfigs(Admin.TOPIC, each, deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS));
-            } catch (Refused e) {
-                if (e.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION) throw e;
-            }
-        }
+        alter(Admin.TOPIC, topics, _ -> deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS))
+                .allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
     }
 
     private static List<ConfigOp> deleted(String... keys) {
