@@ -57,7 +57,7 @@ class NodeColdReadsTest {
     NodeColdReadsTest() {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(Map.of(
                 "listeners", "PLAINTEXT://n1:9092,CONTROLLER://n1:9093",
-                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data",
+                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data", "moldau.durability", "replicated",
                 "log.segment.bytes", "" + SEGMENT_BYTES, "message.max.bytes", "" + SEGMENT_BYTES))).node();
         Node node = Node.launch(host.boot(1), settings, "");
         assertTrue(universe.runUntil(() -> node.ready().isDone(), 30 * SECOND));
@@ -106,13 +106,22 @@ class NodeColdReadsTest {
     }
 
     private void produce(int partition, int valueBytes) {
+        await(send(producer, partition, valueBytes));
+    }
+
+    /// @return the offset of the record
+    private CompletableFuture<Long> send(Link link, int partition, int valueBytes) {
         try (var builder = new BatchBuilder()) {
             builder.begin().append(0, null, new byte[valueBytes]);
             ByteBuffer built = builder.build(Head.DEFAULT);
-            var rows = List.of(new ProduceRequest.Partition(partition, built));
-            var response = (ProduceResponse) await(ask(producer, new ProduceRequest(null, (short) 1, 10_000,
-                    List.of(new ProduceRequest.Topic("t", topic, rows))), each -> each));
-            assertEquals(Errors.NONE, response.responses().getFirst().partitionResponses().getFirst().errorCode());
+            ByteBuffer copy = ByteBuffer.allocate(built.remaining()).put(built).flip();
+            var rows = List.of(new ProduceRequest.Partition(partition, copy));
+            return ask(link, new ProduceRequest(null, (short) 1, 10_000,
+                    List.of(new ProduceRequest.Topic("t", topic, rows))), response -> {
+                var row = ((ProduceResponse) response).responses().getFirst().partitionResponses().getFirst();
+                assertEquals(Errors.NONE, row.errorCode());
+                return row.baseOffset();
+            });
         }
     }
 
@@ -134,6 +143,32 @@ class NodeColdReadsTest {
         produce(0, 10);
         assertFalse(fetched.isDone());
         assertEquals(List.of(0), await(fetched));
+    }
+
+    @Test
+    void theEndOfAQuietLogIsLoadedBeforeItIsSent() {
+        universe.run(20 * SECOND);
+        produce(3, 10);
+
+        assertEquals(List.of(3), await(fetch(LONG_WAIT_MS, 1, 1 << 20, 2, 3)));
+        assertEquals(List.of(2), await(fetch(LONG_WAIT_MS, 1, 1 << 20, 2)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {SECOND / 4, 60 * SECOND})
+    void appendsToAQuietLogWaitInOrderAndNotForLongWhileOthersGoOn(long lagNanos) {
+        host.lagDisks(0);
+        universe.run(20 * SECOND);
+        host.lagDisks(lagNanos);
+
+        var first = send(producer, 2, 10);
+        universe.run(SECOND / 20);
+        disk.ills().uncached(false);
+        var second = send(link(), 2, 10);
+        await(send(consumer, 0, 10));
+
+        assertFalse(first.isDone());
+        assertEquals(List.of(1L, 2L), List.of(await(first), await(second)));
     }
 
     /// A search of the index on the event loop would meet the read error, and take the directory offline.

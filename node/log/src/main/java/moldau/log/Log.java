@@ -7,6 +7,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
@@ -67,6 +68,7 @@ public final class Log {
     private final Purges purges = new Purges(this);
     private final EpochNote epochNote = new EpochNote(this);
     private final ResumePoints resumePoints = new ResumePoints(this);
+    private final AgedRoll agedRoll = new AgedRoll(this);
 
     Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings) {
         this.disk = disk;
@@ -341,6 +343,11 @@ public final class Log {
         return reader.vicinity(offset, maxBytes, newestBytes);
     }
 
+    /// A job that loads the page which the next append goes into; null if that is in the page cache.
+    public Work.Job endLoad() {
+        return reader.endLoad();
+    }
+
     /// The offset index that [#vicinity] would search, found without reading it; null if it would search none.
     public Disk.Slice indexOfVicinity(long offset, int newestBytes) {
         return reader.indexOfVicinity(offset, newestBytes);
@@ -522,6 +529,10 @@ public final class Log {
 
     public Purges purges() {
         return purges;
+    }
+
+    public AgedRoll agedRoll() {
+        return agedRoll;
     }
 
     public ResumePoints resumePoints() {

@@ -107,6 +107,8 @@ final class Opening {
         log.losses().compareEnd(hints);
         log.recovered(new Recovered(end.isClean(), end.scannedBytes, offcuts.bytes(), offcuts.segmentCount()));
         log.checkInvariants();
+        // The first append would read this on the event loop.
+        segments.active().firstTimestamp(bench);
         log.closeFiles(bench);
         return log;
     }

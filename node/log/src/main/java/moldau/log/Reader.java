@@ -1,8 +1,11 @@
 package moldau.log;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.Work;
 import moldau.base.fault.DiskFault;
 import moldau.wire.batch.Batch;
 
@@ -73,6 +76,22 @@ final class Reader {
         // An index that lacks entries must not make a whole segment the vicinity of an offset.
         long bytes = Math.clamp(batch - from, 0, Log.UNINDEXED_BYTES_MAX) + Math.max(maxBytes, BatchScan.LOOKUP_BYTES);
         return log.bench().reading(segment.log).slice(from, (int) Math.min(bytes, end - from));
+    }
+
+    /// As [Log#endLoad]. The job opens the file itself, because thousands may wait at once.
+    Work.Job endLoad() {
+        int last = log.tip.written() - 1;
+        if (last < 0) return null;
+        Disk.Slice end = log.bench().reading(segments.active().log).slice(last, 1);
+        boolean isCached = end.isCached();
+        end.release();
+        Disk disk = log.durable().lease();
+        Path path = segments.active().log.path;
+        return isCached ? null : () -> {
+            try (Disk.File file = disk.open(path, Disk.Mode.READ)) {
+                file.read(last, ByteBuffer.allocate(1));
+            }
+        };
     }
 
     /// As [Log#bytesFrom].

@@ -15,6 +15,9 @@ final class TimeIndex {
 
     final Entries entries;
     private final long baseOffset;
+    /// The entry that was appended last and its number, so that the next append reads no page of the file.
+    private long appendedMs;
+    private int appended = -1;
 
     TimeIndex(long baseOffset, Handle handle, boolean fresh) {
         this.baseOffset = baseOffset;
@@ -23,9 +26,12 @@ final class TimeIndex {
 
     /// Appends unless the newest entry says as much already.
     void append(Workbench bench, long timestampMs, long offset) {
-        if (timestampMs < 0 || timestampMs <= lastTimestamp(bench)) return;
+        boolean isLastKnown = appended >= 0 && appended == entries.count(bench) - 1;
+        if (timestampMs < 0 || timestampMs <= (isLastKnown ? appendedMs : lastTimestamp(bench))) return;
         assert offset >= baseOffset : offset;
         entries.append(bench).putLong(timestampMs).putInt((int) (offset - baseOffset));
+        appendedMs = timestampMs;
+        appended = entries.count(bench) - 1;
     }
 
     /// One entry is kept free for the one that closing the segment adds.

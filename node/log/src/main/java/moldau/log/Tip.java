@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Path;
-import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -241,7 +240,7 @@ final class Tip {
         Segment active = segments.active();
         int size = active.size(log.bench());
         boolean isDue = size > 0 && (size > log.settings().segmentBytes() - bytes
-            || isAged(at.appendTimeMs >= 0 ? nowMs : Math.max(first.maxTimestamp(), -1), nowMs)
+            || log.agedRoll().isDue(at.appendTimeMs >= 0 ? nowMs : Math.max(first.maxTimestamp(), -1), nowMs)
             || isIndexFull(active) || followsReset);
         // No record is smaller than a byte; a batch that compaction emptied may be.
         long end = baseOffset + Math.max(first.lastOffsetDelta(), bytes);
@@ -259,21 +258,6 @@ final class Tip {
         int bytesMax = log.settings().indexBytesMax();
         return active.index.isFull(log.bench(), bytesMax)
             || active.timeIndex.isFull(log.bench(), bytesMax);
-    }
-
-    /// Whether the active segment is due by age, `timestampMs` being the time of what comes next: old data that
-    /// is copied here is as close together as it was.
-    private boolean isAged(long timestampMs, long nowMs) {
-        Segment active = segments.active();
-        LogSettings settings = log.settings();
-        // More jitter than the age at which segments roll would give every batch a segment of its own.
-        long spreadMs = Math.min(settings.segmentJitterMs(), settings.rollMs());
-        long jitterMs = spreadMs == 0 || settings.rollMs() == Saturating.NEVER
-            ? 0
-            : Math.floorMod(log.partition().hashCode() * 31L + active.baseOffset, spreadMs);
-        long first = active.firstTimestamp(log.bench());
-        long ageMs = first >= 0 ? timestampMs - first : nowMs - active.createdMs;
-        return ageMs > settings.rollMs() - jitterMs;
     }
 
     boolean write() {

@@ -14,6 +14,8 @@ public final class Workbench {
     static final int PAGE_BYTES = 4096;
 
     final Disk disk;
+    /// Null if segments roll as soon as they are due.
+    final RollPace rollPace;
     /// For scans, direct. Valid until the next call into any log of this bench.
     final BatchScan scan = new BatchScan(SCRATCH_BYTES);
     /// The page of an index that was read last, direct; null before the first.
@@ -30,8 +32,14 @@ public final class Workbench {
 
     /// @param filesMax files kept open at a time for this loop and directory
     public Workbench(Disk disk, int filesMax) {
+        this(disk, filesMax, null);
+    }
+
+    /// @param rollPace of the directory; the caller makes up for the rolls that are [AgedRoll#isPostponed]
+    public Workbench(Disk disk, int filesMax, RollPace rollPace) {
         assert filesMax > 0 : filesMax;
         this.disk = disk;
+        this.rollPace = rollPace;
         this.filesMax = filesMax;
         ends.newer = ends;
         ends.older = ends;

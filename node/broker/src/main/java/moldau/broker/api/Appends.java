@@ -31,17 +31,19 @@ final class Appends {
     private final Refused refused;
     private final Participation participation;
     private final SchemaGate schemas;
+    private final ColdAppends cold;
 
     Appends(Shard shard, Participation participation, SchemaIds schemaIds) {
         this.shard = shard;
         this.participation = participation;
         this.schemas = new SchemaGate(shard, schemaIds);
+        this.cold = new ColdAppends(shard, (part, topic, records) -> append(part, topic, records, false));
         this.refused = new Refused(shard.clock());
     }
 
     /// @param records borrowed until [Shard#writeGathered]
     void append(Producing.Part part, TopicImage topic, ByteBuffer records) {
-        append(part, topic, records, false);
+        if (!cold.holds(part, topic, records)) append(part, topic, records, false);
     }
 
     private void append(Producing.Part part, TopicImage topic, ByteBuffer records, boolean hasSchemas) {

@@ -32,8 +32,8 @@ final class ColdIndexes {
     /// Begins to load the index in which `offset` is looked up, unless that is under way or not needed.
     ///
     /// @return whether the reader has to wait for [Partition#news]
-    boolean load(Partition partition, long offset) {
-        Disk.Slice entries = partition.log().indexOfVicinity(offset, ColdReads.NEWEST_BYTES);
+    boolean load(Partition partition, long offset, int newestBytes) {
+        Disk.Slice entries = partition.log().indexOfVicinity(offset, newestBytes);
         if (entries == null) return false;
         var index = new Index(partition.topicId(), entries.file().path());
         boolean hasBegun = false;

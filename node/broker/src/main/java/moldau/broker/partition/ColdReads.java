@@ -3,6 +3,7 @@ package moldau.broker.partition;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Disk;
@@ -14,11 +15,11 @@ import moldau.wire.Uuid;
 /// straight from the disk would stop the loop, and with it all its producers, for as long as the disk takes. The fetch
 /// finds nothing meanwhile, and then hears [Partition#news]. On the shard's loop.
 public final class ColdReads {
-    /// Reads within this many bytes of a log's end are assumed to be in the page cache, which saves a system call.
+    /// [RecentWrites] within this many bytes of a log's end are assumed to be cached, which saves a system call.
     public static final int NEWEST_BYTES = 256 << 10;
     /// The smallest range that is checked and loaded, so that it also serves a small reader's next fetches.
     private static final int BYTES_MIN = 256 << 10;
-    /// Each range that waits keeps a file open. Further ones are sent from the disk.
+    /// Each range that waits keeps a file open. The readers of further ones ask again later.
     private static final int LOADING_MAX = 256;
     private static final int LOADED_MAX = 1024;
     /// A page cache check costs a tenth as much as sending. After this many cached ranges in a row, only samples are
@@ -34,6 +35,8 @@ public final class ColdReads {
     /// reports them as cached.
     private final LinkedHashSet<Place> loaded = new LinkedHashSet<>();
     private final Set<Partition> indexing = new HashSet<>();
+    /// The partitions whose readers have met [#LOADING_MAX].
+    private final Set<Partition> crowdedOut = new LinkedHashSet<>();
     private long cachedInARow;
 
     private record Place(Uuid topicId, int partition, long offset) {
@@ -53,13 +56,19 @@ public final class ColdReads {
     public int load(Partition partition, long offset, int bytes) {
         var place = new Place(partition, offset);
         if (!loading.isEmpty() && loading.containsKey(place)) return loading.get(place);
-        if (indexes.load(partition, offset)) return Math.max(bytes, BYTES_MIN);
-        Disk.Slice range = partition.log().vicinity(offset, Math.max(bytes, BYTES_MIN), NEWEST_BYTES);
+        int newestBytes = partition.recentWrites().has(offset, shard.clock().nowMs()) ? NEWEST_BYTES : 0;
+        if (indexes.load(partition, offset, newestBytes)) return Math.max(bytes, BYTES_MIN);
+        Disk.Slice range = partition.log().vicinity(offset, Math.max(bytes, BYTES_MIN), newestBytes);
         if (range == null) return 0;
         if (range.bytes() >= Log.UNINDEXED_BYTES_MAX && awaitsIndex(partition, offset, range)) return BYTES_MIN;
-        if (loaded.remove(place) || loading.size() >= LOADING_MAX || seemsCached(range)) {
+        if (loaded.remove(place) || seemsCached(range)) {
             range.release();
             return 0;
+        }
+        if (loading.size() >= LOADING_MAX) {
+            range.release();
+            crowdedOut.add(partition);
+            return range.bytes();
         }
         shard.work(partition).run(this, range::load, shard.loop(), failure -> {
             range.release();
@@ -68,9 +77,16 @@ public final class ColdReads {
             loaded.add(place);
             shard.reportingBugs("cold read").done(failure);
             shard.guard(partition).run(partition::news);
+            if (loading.size() <= LOADING_MAX / 2) wakeCrowdedOut();
         });
         loading.put(place, range.bytes());
         return range.bytes();
+    }
+
+    private void wakeCrowdedOut() {
+        List<Partition> all = List.copyOf(crowdedOut);
+        crowdedOut.clear();
+        for (Partition each : all) shard.guard(each).run(each::news);
     }
 
     /// Has a damaged offset index repaired first. Releases `range`, unless it returns false.

@@ -50,6 +50,7 @@ public final class Partition implements LedPartition {
     /// DeleteRecords waits for the starts of the followers' logs.
     private final Waiters startWaiters = new Waiters();
     private final Watchers watchers = new Watchers();
+    private final RecentWrites recentWrites = new RecentWrites();
     private Leading leading;
     private Following following;
     private int epoch = -1;
@@ -436,7 +437,9 @@ public final class Partition implements LedPartition {
     /// @return false if the disk is full: what is not in the log has not happened
     boolean write() {
         gathered = false;
+        long before = log.endOffset();
         boolean written = log.write();
+        if (log.endOffset() > before) recentWrites.wrote(before, shard.clock().nowMs());
         if (isGone()) return written;
         if (move != null) move.written();
         shard.witness().saw("appended", this, log.endOffset(), epoch);
@@ -658,6 +661,10 @@ public final class Partition implements LedPartition {
     /// Whether the partition may have changed in this turn, and its watchers are told only at the end of the turn.
     public boolean hasNewsPending() {
         return gathered || isGone();
+    }
+
+    public RecentWrites recentWrites() {
+        return recentWrites;
     }
 
     public Syncing syncing() {

@@ -439,12 +439,17 @@ public final class AssignedPartitions {
                 shard.loop(), shard.reportingBugs("deletion of " + removal.files())));
     }
 
-    /// Brings a cut to the platter. A recovery point that was noted before must be gone before anything is
+    /// Brings a cut to the platter. A recovery point above the new end must be gone before anything is
     /// appended.
     public void wasCut(Partition partition) {
         CheckpointNotes notes = opener.directory(partition.directory()).noted();
-        notes.forgetWhatWasCut(partition.name());
-        if (partition.log().committedTruncations() > 0) notes.forgetHighWatermark(partition.name());
+        long end = partition.log().endOffset();
+        notes.forgetWhatWasCut(partition.name(), end);
+        if (partition.log().committedTruncations() > 0) notes.forgetHighWatermark(partition.name(), end);
+        if (!notes.needsPurge(partition.name())) {
+            shard.loop().insist(shard.guard(partition).task(partition::sync));
+            return;
+        }
         // In the lane of the checkpoints, the first job's write serves all cuts so far, and no thread waits for it.
         shard.work(partition).run(notes, () -> notes.purge(partition.name()), shard.loop(), failure -> {
             if (partition.isGone()) return;

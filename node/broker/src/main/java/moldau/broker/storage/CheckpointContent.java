@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import moldau.log.TopicPartition;
 
 /// What one checkpoint file holds, and what it should hold. This does no I/O, so event loops can take its lock.
@@ -41,11 +42,12 @@ final class CheckpointContent {
         if (!inherited.isEmpty()) offsets.keySet().forEach(inherited::remove);
     }
 
-    /// No write that begins from now on has what was noted of `name` so far.
-    synchronized void forget(TopicPartition name) {
-        for (Map<TopicPartition, Long> each : noted.values()) each.remove(name);
-        inherited.remove(name);
-        if (stored.containsKey(name) || writing.containsKey(name)) outdated.add(name);
+    /// No write that begins from now on has an offset above `offset` that was noted of `name` so far.
+    synchronized void forgetAbove(TopicPartition name, long offset) {
+        Predicate<Map<TopicPartition, Long>> isAbove = offsets -> offsets.getOrDefault(name, offset) > offset;
+        for (Map<TopicPartition, Long> each : noted.values()) if (isAbove.test(each)) each.remove(name);
+        if (isAbove.test(inherited)) inherited.remove(name);
+        if (isAbove.test(stored) || isAbove.test(writing)) outdated.add(name);
     }
 
     /// Whether a crash could still leave a forgotten offset of `name` in the file.

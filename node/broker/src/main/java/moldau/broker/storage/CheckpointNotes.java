@@ -107,14 +107,14 @@ public final class CheckpointNotes {
 
     /// Nothing that was noted of this name is of the log that will have it. Blocks if a file has the name.
     public void forget(TopicPartition name) {
-        forget(name, List.of(Checkpoint.values()));
+        forgetAbove(name, -1, List.of(Checkpoint.values()));
         purge(name);
     }
 
-    /// The log was cut: where its recovery began is not on the platter any more, and what was clean may be written
-    /// again. Nothing may be appended until [#purge] has returned.
-    public void forgetWhatWasCut(TopicPartition name) {
-        forget(name, ENDED_BY_A_CUT);
+    /// The log was cut at `endOffset`. What is written there next is neither flushed nor clean, but lower offsets are
+    /// still true. Nothing may be appended until [#purge] has returned.
+    public void forgetWhatWasCut(TopicPartition name, long endOffset) {
+        forgetAbove(name, endOffset, ENDED_BY_A_CUT);
     }
 
     /// A log was opened that may have lost its end, or have been dropped in the middle of a cut. Blocks.
@@ -124,21 +124,26 @@ public final class CheckpointNotes {
         // The lock waits for a write under way, which may have a higher recovery point than the file.
         writing.run(() -> {
             long stored = contents.get(Checkpoint.RECOVERY_POINT).stored(name);
-            if (Math.max(stored, recoveryPoint) > endOffset) forgetWhatWasCut(name);
+            if (Math.max(stored, recoveryPoint) > endOffset) forgetWhatWasCut(name, endOffset);
             purge(name);
         });
     }
 
     /// Committed records were cut. After a crash, the old high watermark would make those that take their offsets pass
     /// for committed, and the replica would refuse to give them up (I21).
-    void forgetHighWatermark(TopicPartition name) {
-        forget(name, List.of(Checkpoint.HIGH_WATERMARK));
+    void forgetHighWatermark(TopicPartition name, long endOffset) {
+        forgetAbove(name, endOffset, List.of(Checkpoint.HIGH_WATERMARK));
     }
 
-    private void forget(TopicPartition name, List<Checkpoint> kinds) {
+    private void forgetAbove(TopicPartition name, long offset, List<Checkpoint> kinds) {
         // This comes first, so that a write under way either leaves the name out or is known to have it.
         if (contents.keySet().stream().anyMatch(each -> found(each).containsKey(name))) forgotten.add(name);
-        for (Checkpoint each : kinds) contents.get(each).forget(name);
+        for (Checkpoint each : kinds) contents.get(each).forgetAbove(name, offset);
+    }
+
+    /// Whether [#purge] has something to do.
+    boolean needsPurge(TopicPartition name) {
+        return contents.values().stream().anyMatch(each -> each.isOutdated(name));
     }
 
     /// Returns once no file has a forgotten offset of `name`. One write serves all names that were forgotten before it.

@@ -24,6 +24,7 @@ import moldau.log.OpeningAction.OnTopicId;
 import moldau.log.OpeningHints;
 import moldau.log.OpeningTable;
 import moldau.log.Recovered;
+import moldau.log.RollPace;
 import moldau.log.TopicPartition;
 import moldau.log.Workbench;
 import moldau.wire.Uuid;
@@ -50,6 +51,7 @@ public final class LogOpener {
     private final int filesMax;
     private final Failures failures;
     private final Map<Shard, Workbench[]> benches = new HashMap<>();
+    private final Map<LogDir, RollPace> rollPaces = new HashMap<>();
     /// Loops apply metadata at their own pace, so two of them can want one name at the same time, for a deleted topic
     /// and for its successor. Both would find the directory free.
     private final Set<TopicPartition> namesInWork = ConcurrentHashMap.newKeySet();
@@ -127,7 +129,8 @@ public final class LogOpener {
         synchronized (benches) {
             Workbench[] of = benches.computeIfAbsent(shard, _ -> new Workbench[places.count()]);
             int index = places.indexOf(directory);
-            if (of[index] == null) of[index] = new Workbench(directory.disk(), filesMax);
+            RollPace rollPace = rollPaces.computeIfAbsent(directory.disk().dir(), _ -> new RollPace());
+            if (of[index] == null) of[index] = new Workbench(directory.disk(), filesMax, rollPace);
             return of[index];
         }
     }

@@ -33,6 +33,7 @@ public final class LogUpkeep implements Component {
     private final Supplier<Pace> paces;
     private final Compactors compacting;
     private final StartCheckpoints starts;
+    private final PostponedRolls rolls;
     private final GuardedJob compactionJob;
     private Pace pace;
     private Loop.Timer nextCompaction;
@@ -76,6 +77,7 @@ public final class LogUpkeep implements Component {
         this.paces = paces;
         this.compactionJob = new GuardedJob(shard, "choice of a log to compact");
         this.starts = new StartCheckpoints(shard, checkpoints);
+        this.rolls = new PostponedRolls(shard);
     }
 
     /// On the shard's loop.
@@ -116,6 +118,7 @@ public final class LogUpkeep implements Component {
     /// Applies retention and looks for logs to compact without waiting for their intervals.
     public void checkNow() {
         if (stopped) return;
+        shard.partitions().forEach(rolls::rollIfPostponed);
         retention();
         assigned.retention().drain();
         if (compacting != null) compacting.look();
@@ -186,6 +189,7 @@ public final class LogUpkeep implements Component {
 
     private void flushDue() {
         walk(partition -> {
+            rolls.addIfPostponed(partition);
             partition.log().resumePoints().revokeIfCorrupt();
             if (partition.log().wantsFlush(shard.wallMs())) partition.syncing().now();
         });

@@ -122,7 +122,7 @@ class CheckpointWriterTest {
         found.unopened().remove(opened);
 
         assertEquals(Map.of(opened, 21L, other, 3L), after(writer, Logs.Checkpoint.CLEANER, 1, Map.of(other, 3L)));
-        found.noted().forgetWhatWasCut(opened);
+        found.noted().forgetWhatWasCut(opened, 0);
         assertEquals(Map.of(other, 4L), after(writer, Logs.Checkpoint.CLEANER, 1, Map.of(other, 4L)));
     }
 
@@ -132,7 +132,7 @@ class CheckpointWriterTest {
         var other = new TopicPartition("u", 0);
         startsAfter(checkpoints, 0, Map.of(truncated, 21L));
 
-        directory.noted().forgetWhatWasCut(truncated);
+        directory.noted().forgetWhatWasCut(truncated, 0);
 
         assertEquals(Map.of(truncated, 21L, other, 3L), startsAfter(checkpoints, 1, Map.of(other, 3L)));
     }
@@ -205,11 +205,26 @@ class CheckpointWriterTest {
     void oneWritePurgesAllLogsThatWereCut() {
         noteOnEveryLoop(0, 7, true);
 
-        for (int i = 1; i < LOOPS; i++) directory.noted().forgetWhatWasCut(new TopicPartition("t", i));
+        for (int i = 1; i < LOOPS; i++) directory.noted().forgetWhatWasCut(new TopicPartition("t", i), 0);
         for (int i = 1; i < LOOPS; i++) directory.noted().purge(new TopicPartition("t", i));
 
         assertEquals(2 * SYNCS_PER_WRITE, disk.syncs());
         assertEquals(SOME, logs.read(Logs.Checkpoint.RECOVERY_POINT));
+    }
+
+    @Test
+    void aTruncationRewritesNoFileThatIsStillTrueAndVoidsAHigherNote() {
+        var cut = new TopicPartition("t", 0);
+        after(checkpoints, Logs.Checkpoint.RECOVERY_POINT, 0, Map.of(cut, 7L));
+        directory.noted().note(Logs.Checkpoint.RECOVERY_POINT, 0, Map.of(cut, 9L));
+
+        directory.noted().forgetWhatWasCut(cut, 7);
+        directory.noted().purge(cut);
+
+        assertEquals(SYNCS_PER_WRITE, disk.syncs());
+        assertEquals(Map.of(cut, 7L), logs.read(Logs.Checkpoint.RECOVERY_POINT));
+        directory.noted().write(Logs.Checkpoint.RECOVERY_POINT);
+        assertEquals(Map.of(), logs.read(Logs.Checkpoint.RECOVERY_POINT));
     }
 
     /// An event loop cuts the log while a job is syncing the first file that has its recovery point.
@@ -217,7 +232,7 @@ class CheckpointWriterTest {
     void aLogThatIsCutDuringAWriteIsPurgedAfterIt() {
         var cut = new TopicPartition("t", 0);
         disk.ills().failsSync(_ -> {
-            directory.noted().forgetWhatWasCut(cut);
+            directory.noted().forgetWhatWasCut(cut, 0);
             return false;
         });
         assertEquals(SOME, after(checkpoints, Logs.Checkpoint.RECOVERY_POINT, 0, SOME));
@@ -231,7 +246,7 @@ class CheckpointWriterTest {
     void aPurgeThatFindsTheDiskFullIsStillOwed() {
         var cut = new TopicPartition("t", 0);
         after(checkpoints, Logs.Checkpoint.RECOVERY_POINT, 0, SOME);
-        directory.noted().forgetWhatWasCut(cut);
+        directory.noted().forgetWhatWasCut(cut, 0);
         disk.ills().sizeBytes(0);
         assertThrows(DiskFault.class, () -> directory.noted().purge(cut));
 
