@@ -682,6 +682,14 @@ sections:
         purpose: The response has a broker's report on its mirrors.
         apache: It reports no such setting.
         older: The same.
+      - names: [The list of managed settings `moldau.managed.settings`]
+        code: [moldau.managed.settings]
+        since: 0.8.0
+        purpose: >-
+          DescribeConfigs names a topic's state in this entry, which is never stored. The controller ignores the state
+          in a request that has it.
+        apache: It reports no such setting, and refuses a request that sets it.
+        older: The same.
       - names: [Producer ids from 2^40 on]
         since: 0.5.0
         purpose: A cluster with mirrors gives out other ids than its sources.
