@@ -180,6 +180,7 @@ final class ReplayLedger implements Witness {
         Log live = partition.log();
         LogFiles files = read(machine, partition);
         if (whole(files, live) == null || live.losses().firstGap() != null) return;
+        ResumePointAudit.check(stage, machine, partition, files);
         Log replayed = Replays.log(live, files, partition.shard().wallMs());
         // A follower that has just begun after the tier on a full disk owes its snapshot. A restart copies it again.
         if (live.recoveryPoint() < live.startOffset() && replayed.tier().lacksPast()) return;
