@@ -57,7 +57,8 @@ class NodeColdReadsTest {
     NodeColdReadsTest() {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(Map.of(
                 "listeners", "PLAINTEXT://n1:9092,CONTROLLER://n1:9093",
-                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data", "moldau.durability", "replicated",
+                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data",
+                "moldau.durability", "replicated",
                 "log.segment.bytes", "" + SEGMENT_BYTES, "message.max.bytes", "" + SEGMENT_BYTES))).node();
         Node node = Node.launch(host.boot(1), settings, "");
         assertTrue(universe.runUntil(() -> node.ready().isDone(), 30 * SECOND));
@@ -116,8 +117,9 @@ class NodeColdReadsTest {
             ByteBuffer built = builder.build(Head.DEFAULT);
             ByteBuffer copy = ByteBuffer.allocate(built.remaining()).put(built).flip();
             var rows = List.of(new ProduceRequest.Partition(partition, copy));
-            return ask(link, new ProduceRequest(null, (short) 1, 10_000,
-                    List.of(new ProduceRequest.Topic("t", topic, rows))), response -> {
+            var request = new ProduceRequest(null, (short) 1, 10_000,
+                    List.of(new ProduceRequest.Topic("t", topic, rows)));
+            return ask(link, request, response -> {
                 var row = ((ProduceResponse) response).responses().getFirst().partitionResponses().getFirst();
                 assertEquals(Errors.NONE, row.errorCode());
                 return row.baseOffset();

@@ -5,8 +5,8 @@ import moldau.base.fault.Malformed;
 import moldau.log.OpeningAction.OnResumePoint;
 import moldau.wire.batch.Batch;
 
-/// Compares the [ResumePoint] that an [Opening] has found with the log's files. One that is not believed is durably gone
-/// before a recovery changes anything, because the log could grow to look like it again.
+/// Compares the [ResumePoint] that an [Opening] has found with the log's files. One that is not believed is durably
+/// gone before a recovery changes anything, because the log could grow to look like it again.
 final class ResumePointCheck {
     private final OpeningScene scene;
     private final Log log;
@@ -107,8 +107,8 @@ final class ResumePointCheck {
         return segment.txnIndex.firstEntries(bench, prefix.aborts()).checksum() == prefix.abortsChecksum();
     }
 
-    /// Searches will walk from the last index entry past the resume point, so that way must be free. The epochs below it
-    /// are not read again, so their file must reach up to it.
+    /// Searches will walk from the last index entry past the resume point, so that way must be free. The epochs below
+    /// it are not read again, so their file must reach up to it.
     private boolean hasLastBatch(SegmentPrefix prefix, Segment segment) {
         BatchScan scan = segment.scan(bench, prefix.bytes() - prefix.bytesSinceEntry(), prefix.bytes());
         while (!scan.isAtEnd()) if (!scan.next()) return false;

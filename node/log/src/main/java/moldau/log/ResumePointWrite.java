@@ -5,8 +5,9 @@ import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 
-/// Syncs the indexes of the active segment, and writes the next [ResumePoint]. It is captured on the log's loop and runs
-/// off it. The batches are left to an ordinary [Flush], so that no write that waits for one has to wait for this too.
+/// Syncs the indexes of the active segment, and writes the next [ResumePoint]. It is captured on the log's loop and
+/// runs off it. The batches are left to an ordinary [Flush], so that no write that waits for one has to wait for this
+/// too.
 public final class ResumePointWrite {
     final SegmentPrefix prefix;
     /// How often the log's directory had changed when it was captured.

@@ -56,8 +56,8 @@ public final class ResumePoints {
         return bytes > bytesMin && nowMs - behindSinceMs >= ageMs ? bytes : 0;
     }
 
-    /// Captures the end of the log. The caller has the log flushed, runs the result, and then calls [#ended]. It does so
-    /// for one at a time.
+    /// Captures the end of the log. The caller has the log flushed, runs the result, and then calls [#ended]. It does
+    /// so for one at a time.
     ///
     /// @return null if the log is in no state to be resumed from
     public ResumePointWrite begin() {

@@ -6,8 +6,8 @@ import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.wire.batch.Batch;
 
-/// What a [Segment] knew when it had `bytes`: all that [Segment#note] would find out again by reading them. It is stored
-/// as its components, in their order.
+/// What a [Segment] knew when it had `bytes`: all that [Segment#note] would find out again by reading them. It is
+/// stored as its components, in their order.
 ///
 /// @param endOffset the offset after these bytes
 /// @param abortsChecksum as [TxnIndex#checksum]
@@ -32,8 +32,8 @@ record SegmentPrefix(
             .putInt(ordinaryFrom);
     }
 
-    /// A checksum of what the files have where the prefix ends: the header of the last batch, and the last entry of both
-    /// indexes. The header has an offset and an epoch, so it stands for all batches before it (I13). Blocks.
+    /// A checksum of what the files have where the prefix ends: the header of the last batch, and the last entry of
+    /// both indexes. The header has an offset and an epoch, so it stands for all batches before it (I13). Blocks.
     int fingerprint(Disk disk, Path directory) {
         var crc = new CRC32C();
         int headerBytes = Math.min(Batch.HEADER_SIZE, bytes - lastBatchPosition);

@@ -13,8 +13,8 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.TopicImage;
 
-/// Holds the batches of a quiet partition, in order, while the end of its log is brought into the page cache. The system
-/// reads a page before it appends to it, and would stop the event loop for that. On the shard's loop.
+/// Holds the batches of a quiet partition, in order, while the end of its log is brought into the page cache. The
+/// system reads a page before it appends to it, and would stop the event loop for that. On the shard's loop.
 final class ColdAppends {
     /// If the directory's queue is longer than this, the loop reads the page after all.
     private static final long WAIT_MS_MAX = 500;

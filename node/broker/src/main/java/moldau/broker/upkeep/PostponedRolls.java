@@ -7,10 +7,9 @@ import java.util.TreeMap;
 import moldau.base.LogDir;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.log.AgedRoll;
 import moldau.log.RollPace;
 
-/// Makes up for the rolls that an [AgedRoll] has postponed, one at a time in each log directory. The next one waits for
+/// Makes up for the rolls that the [RollPace] has postponed, one at a time in each log directory. The next one waits for
 /// the flush of the last, so that a slow disk gets no queue of them. On the shard's loop.
 final class PostponedRolls {
     private final Shard shard;

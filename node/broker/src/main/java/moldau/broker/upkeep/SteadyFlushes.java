@@ -17,7 +17,8 @@ import moldau.log.ResumePointWrite;
 /// shards share it.
 ///
 /// A log directory flushes one log at a time, however many shards there are, and the one with the most bytes first. It
-/// then rests for as long as that took. So a slow disk gets fewer flushes, and stays free for those that writes wait for.
+/// then rests for as long as that took. So a slow disk gets fewer flushes, and stays free for those that writes wait
+/// for.
 public final class SteadyFlushes {
     /// A flush takes four fsyncs, so a directory gets at most a hundred in a second.
     private static final long PERIOD_MS_MIN = 40;

@@ -5,8 +5,8 @@ import moldau.base.Path;
 import moldau.base.sim.SimDisk;
 import moldau.broker.partition.Partition;
 
-/// What a resume point lets a recovery pass over is on the platter (I4). A power failure would seldom show the opposite,
-/// because it would have to take an earlier write and keep the last one.
+/// What a resume point lets a recovery pass over is on the platter (I4). A power failure would seldom show the
+/// opposite, because it would have to take an earlier write and keep the last one.
 final class ResumePointAudit {
     private static final String FILE = "moldau-resume-point.deleted";
     private static final int BASE_OFFSET_AT = 10;
