@@ -96,6 +96,7 @@ final class Appends {
             case HANDING_OVER -> rejectForHandover(part);
             case CUT_OFF -> {
                 refused.cutOff(partition);
+                if (part.wantsAll()) shard.oversight().rejectedAsCutOff(partition);
                 refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
             }
         }

@@ -9,6 +9,9 @@ public interface Oversight {
     /// A client waits until all before `endOffset` is committed.
     default void awaited(Partition partition, long endOffset) {}
 
+    /// A write that would have waited for the followers was rejected, because its leader seems to be cut off.
+    default void rejectedAsCutOff(Partition partition) {}
+
     /// A response with so many bytes of records is leaving for a follower.
     default void sends(int follower, long bytes) {}
 

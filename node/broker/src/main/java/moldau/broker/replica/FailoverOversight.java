@@ -31,6 +31,11 @@ public final class FailoverOversight implements Oversight, Component {
     }
 
     @Override
+    public void rejectedAsCutOff(Partition partition) {
+        waiting.rejectedAsCutOff(partition);
+    }
+
+    @Override
     public void sends(int follower, long bytes) {
         if (bytes >= SlowBrokers.LARGE_RESPONSE_BYTES && shard.image().broker(follower) != null) {
             slow.sends(follower, bytes, shard.clock().nowMs());

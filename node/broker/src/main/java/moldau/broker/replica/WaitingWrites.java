@@ -43,8 +43,15 @@ final class WaitingWrites {
 
     void awaited(Partition partition, long endOffset) {
         Leading leading = partition.leading();
-        if (leading == null || !leading.times().awaited(endOffset, shard.clock().nowMs())) return;
-        timed.add(new Timed(partition, leading));
+        if (leading != null && leading.times().awaited(endOffset, shard.clock().nowMs())) beginTiming(partition);
+    }
+
+    void rejectedAsCutOff(Partition partition) {
+        if (partition.leading().times().rejected()) beginTiming(partition);
+    }
+
+    private void beginTiming(Partition partition) {
+        timed.add(new Timed(partition, partition.leading()));
         scheduleCheck();
     }
 

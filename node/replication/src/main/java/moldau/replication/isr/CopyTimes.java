@@ -15,6 +15,7 @@ public final class CopyTimes {
     private long awaitedOffset;
     private long awaitedMs;
     private boolean isTiming;
+    private boolean hasRejected;
 
     CopyTimes(Leading leading) {
         this.leading = leading;
@@ -27,6 +28,18 @@ public final class CopyTimes {
         if (endOffset <= awaitedOffset || leading.replicas().replicas().length == 1) return false;
         awaitedOffset = endOffset;
         awaitedMs = nowMs;
+        return beginTiming();
+    }
+
+    /// A write was rejected, because the followers have not confirmed this leader for too long.
+    ///
+    /// @return true if the caller has to start calling [#look]
+    public boolean rejected() {
+        hasRejected = true;
+        return beginTiming();
+    }
+
+    private boolean beginTiming() {
         boolean begins = !isTiming;
         isTiming = true;
         return begins;
@@ -47,6 +60,8 @@ public final class CopyTimes {
         }
         for (Progress each : leading.progress()) compare(each, survey);
         checkLeader(survey);
+        if (hasRejected) checkRejection(survey);
+        hasRejected = false;
         checkLoad(survey);
         return isTiming;
     }
@@ -92,8 +107,25 @@ public final class CopyTimes {
             areAllSilent &= time.isRunning() && nowMs - time.silentMs <= tally.patienceMs();
             leastMs = Math.min(leastMs, time.paceMs());
         }
-        if (!areAllSilent) return;
-        for (Progress each : leading.progress()) if (isInSyncFollower(each)) survey.silent(each.id, leastMs);
+        if (areAllSilent) blameLeader(survey, leastMs);
+    }
+
+    /// A leader on a slow network can take itself for cut off, and then has no writes to time. If its followers still
+    /// fetch, a rejected write counts as having waited for as long as their confirmations are late.
+    private void checkRejection(ReplicationDelays survey) {
+        long nowMs = survey.nowMs();
+        // One rejection alone must not make the leader slow.
+        long leastMs = STUCK_MS;
+        for (Progress each : leading.progress()) {
+            if (!isInSyncFollower(each)) continue;
+            if (each.isInNewerEpoch || nowMs - each.fetchedMs() >= STUCK_MS) return;
+            leastMs = Math.min(leastMs, nowMs - Math.max(each.confirmationDueMs(), survey.receivesUntilMs(each.id)));
+        }
+        if (leastMs > survey.ofAllFollowers().patienceMs()) blameLeader(survey, leastMs);
+    }
+
+    private void blameLeader(ReplicationDelays survey, long waitedMs) {
+        for (Progress each : leading.progress()) if (isInSyncFollower(each)) survey.silent(each.id, waitedMs);
     }
 
     /// One slow broker cannot make the quickest of several followers late, but the load can.
@@ -121,6 +153,7 @@ public final class CopyTimes {
 
     /// The leader itself was paused, so the followers' fetches may be waiting to be read.
     public void restart(long nowMs) {
+        hasRejected = false;
         awaitedMs = nowMs;
         for (Progress each : leading.progress()) each.time.restart(nowMs);
     }

@@ -99,6 +99,12 @@ final class Progress {
         return isInNewerEpoch || nowMs - followedMs >= Math.max(silenceMs, 3L * waitMs);
     }
 
+    /// When it would have confirmed this leader again if messages took no time.
+    long confirmationDueMs() {
+        countQuietFetches();
+        return followedMs + waitMs;
+    }
+
     /// When its latest fetch was read; [CopyTime#NEVER] before the first.
     long fetchedMs() {
         countQuietFetches();

@@ -15,6 +15,7 @@ final class PacedLeader implements SlowBrokers.Cluster {
     static final int NEVER = Integer.MAX_VALUE;
     private static final int STEP_MS = 20;
     private static final int LOOK_MS = 200;
+    private static final int FETCH_WAIT_MS = 500;
 
     final SlowBrokers slow = new SlowBrokers(new SlowBrokers.Limits(SELF, 0, 30_000));
     final List<SlowBrokers.Change> changes = new ArrayList<>();
@@ -57,6 +58,25 @@ final class PacedLeader implements SlowBrokers.Cluster {
             nowMs += STEP_MS;
             for (int i = 0; i < partitions.size(); i++) step(i);
             if (nowMs % LOOK_MS == 0) look();
+        }
+    }
+
+    /// The leader rejects all writes as cut off, while its followers fetch at this interval.
+    void reject(long ms, int fetchIntervalMs) {
+        for (long passedMs = 0; passedMs < ms; passedMs += LOOK_MS) {
+            nowMs += LOOK_MS;
+            for (Leading each : partitions) {
+                if (passedMs % fetchIntervalMs == 0) fetchAtEnd(each);
+                each.times().rejected();
+            }
+            look();
+        }
+    }
+
+    private void fetchAtEnd(Leading leading) {
+        for (int each : brokers) {
+            leading.askedBy(each, nowMs, FETCH_WAIT_MS);
+            leading.fetched(new Leading.Follower(each, 1, 0), leading.endOffset(), nowMs);
         }
     }
 

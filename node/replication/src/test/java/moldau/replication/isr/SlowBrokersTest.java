@@ -306,6 +306,26 @@ class SlowBrokersTest {
     }
 
     @Test
+    void aLeaderThatRejectsWritesBecauseItsFollowersFetchLateComplains() {
+        PacedLeader leader = warm();
+
+        leader.reject(4_000, 1_200);
+
+        assertFalse(leader.slow.complaint(leader.nowMs).isDisk());
+    }
+
+    @Test
+    void rejectedWritesDoNotCountIfTheFollowersArePromptOrGone() {
+        for (int fetchIntervalMs : new int[] {400, NEVER}) {
+            PacedLeader leader = warm();
+
+            leader.reject(4_000, fetchIntervalMs);
+
+            assertNull(leader.slow.complaint(leader.nowMs));
+        }
+    }
+
+    @Test
     void aLeaderThatWasPausedForgetsWhatItHeldAgainstOthers() {
         PacedLeader leader = warm();
         leader.delay(3, NEVER);
