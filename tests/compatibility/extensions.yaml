@@ -294,6 +294,11 @@ sections:
           The second file is about to replace the first, and the third is one that a truncation has outdated.
         apache: It deletes the files at its start, and recovers whole segments.
         older: The same.
+      - names: [<partition>/moldau-lost-<offset>-<end>.deleted]
+        since: 0.8.0
+        purpose: The replica has given up the records of these offsets, so a retry of them is no duplicate.
+        apache: It deletes the file at its start.
+        older: The same.
       - names: [<partition>/moldau-purged-<offset>.deleted]
         since: 0.6.0
         purpose: Compaction has removed tombstones or transaction markers below this offset.

@@ -37,6 +37,11 @@ public sealed interface Appended {
     /// The producer sent this batch before, and it is here already (KIP-98).
     record Duplicate(long baseOffset, long lastOffset, long timestampMs) implements Appended {}
 
+    /// The producer sent this batch before, but this log has lost it.
+    ///
+    /// @param isGivenUp true if it is gone for good (45); otherwise another replica may still send it (56, retriable)
+    record OriginalLost(long baseOffset, boolean isGivenUp) implements Appended {}
+
     /// The producer's batch does not continue its last one (45).
     record OutOfOrder(int expectedSequence, int actualSequence) implements Appended {}
 

@@ -98,9 +98,28 @@ public final class Gap {
         } catch (Malformed _) {
             // The other replica is corrupt from here on, and the caller asks the next one.
         }
-        if (to > from) write(offered.slice(from, to - from));
+        ByteBuffer taken = offered.slice(from, to - from);
+        if (!log.losses().hasGapInCompactedLog()) noteSkipped(taken, hasNoMore);
+        if (to > from) write(taken);
         if (hasNoMore) skipTo(endOffset);
         return offset() > before;
+    }
+
+    /// Without compaction, the other replica skips only offsets that it, or its leader, has given up.
+    private void noteSkipped(ByteBuffer taken, boolean hasNoMore) {
+        long next = offset();
+        for (Batches batches = new Batches().over(taken); batches.next(); ) {
+            Batch batch = batches.batch();
+            boolean isPlaceholder = batch.recordCount() == 0 && !batch.hasProducerId();
+            noteSkipped(next, isPlaceholder ? batch.nextOffset() : batch.baseOffset());
+            next = Math.max(next, batch.nextOffset());
+        }
+        if (hasNoMore) noteSkipped(next, endOffset);
+    }
+
+    private void noteSkipped(long from, long to) {
+        LostOffsets givenUp = log.losses().givenUp;
+        if (from < to && givenUp.mayBeRetried(from, to)) givenUp.add(from, to);
     }
 
     private void write(ByteBuffer bytes) {

@@ -602,6 +602,7 @@ public final class Log {
         snapshots.truncateTo(disk, end);
         durable.directoryChanged();
         producers.areUnknown();
+        losses.givenUp.forgetFrom(end);
     }
 
     /// Everything was dropped.
@@ -610,6 +611,7 @@ public final class Log {
         tip.moveTo(offset, 0);
         cut(offset, offset);
         producers.areGone();
+        losses.givenUp.forgetFrom(0);
     }
 
     private void cut(long start, long end) {

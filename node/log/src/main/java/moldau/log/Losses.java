@@ -10,6 +10,7 @@ import moldau.base.fault.DiskFault;
 public final class Losses {
     private static final int NOTES_MAX = 20;
 
+    final LostOffsets givenUp;
     private final Log log;
     /// By their end offsets.
     private final TreeMap<Long, Gap> gaps = new TreeMap<>();
@@ -28,10 +29,16 @@ public final class Losses {
 
     Losses(Log log) {
         this.log = log;
+        this.givenUp = new LostOffsets(log);
     }
 
     void add(Gap gap) {
         gaps.put(gap.endOffset(), gap);
+    }
+
+    /// The opening has found all gaps, the end of the log and its producers.
+    void opened() {
+        givenUp.opened(gaps.values());
     }
 
     /// @return null if no segment lacks batches
@@ -84,6 +91,21 @@ public final class Losses {
         }
     }
 
+    /// The outcome for a producer that has sent a batch again. It is a duplicate only if the original was not lost.
+    Appended checkRetry(Appended.Duplicate original) {
+        long offset = original.lastOffset();
+        if (givenUp.has(offset)) return new Appended.OriginalLost(original.baseOffset(), true);
+        if (offset < log.startOffset() || gapAt(offset) == null) return original;
+        // The producer waits for the gap as a reader does.
+        hasFailedRead = true;
+        return new Appended.OriginalLost(original.baseOffset(), false);
+    }
+
+    /// Whether the state of the producers may tell of batches or markers that were lost.
+    public boolean lacksBatches() {
+        return firstGap() != null || !givenUp.isEmpty();
+    }
+
     /// Whether a gap cannot be filled from another replica. Each replica compacts at its own pace, so the other's range
     /// may have values whose tombstones are gone here, or the reverse. The whole log has to be copied again.
     public boolean hasGapInCompactedLog() {
@@ -121,7 +143,7 @@ public final class Losses {
 
     /// The replica becomes the leader, so committed records that it has not got back by now are lost.
     public void leads() {
-        lost(log.endOffset(), formerEnd, "they were not on this disk, and new records get their offsets");
+        report(log.endOffset(), formerEnd, "they were not on this disk, and new records get their offsets");
         formerEnd = 0;
     }
 
@@ -153,8 +175,15 @@ public final class Losses {
         return needsReopening;
     }
 
-    /// Notes for the operator that the records of `[from, to)` are gone for good.
+    /// Notes for retries and for the operator that the records of `[from, to)` are gone for good.
+    ///
+    /// @throws DiskFault of kind FULL if there is no room for the note
     public void lost(long from, long to, String cause) {
+        if (from < to) givenUp.add(from, to);
+        report(from, to, cause);
+    }
+
+    private void report(long from, long to, String cause) {
         if (from >= to) return;
         boolean continues = !lost.isEmpty() && lost.getLast().endOffset == from && lost.getLast().cause.equals(cause);
         lost.add(new Range(continues ? lost.removeLast().offset : from, to, cause));

@@ -104,6 +104,7 @@ final class Opening {
         seals.sealAll();
         log.purges().opened(scene.names, hints.cleanEnd());
         log.epochNote().opened(scene.names);
+        log.losses().opened();
         log.losses().compareEnd(hints);
         log.recovered(new Recovered(end.isClean(), end.scannedBytes, offcuts.bytes(), offcuts.segmentCount()));
         log.checkInvariants();
@@ -130,7 +131,7 @@ final class Opening {
         boolean isLeftover = name.endsWith(SegmentFiles.DELETED) || name.endsWith(SegmentFiles.CLEANED)
             || name.endsWith(SegmentFiles.SWAP) || name.endsWith(SmallFile.TEMPORARY);
         boolean isNote = isLeftover && (seals.found(name) || ResumePointCheck.isNote(name)
-            || Purges.FILE.matches(name) || CleaningProgress.parse(name) != null);
+            || Purges.FILE.matches(name) || CleaningProgress.parse(name) != null || log.losses().givenUp.found(name));
         long indexed = SegmentFiles.offsetOfIndex(name);
         return FindingSet.NONE
             .and(Finding.NOTE, isNote)

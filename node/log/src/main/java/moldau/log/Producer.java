@@ -112,6 +112,12 @@ final class Producer {
         count++;
     }
 
+    /// Whether one of the remembered batches ends in `[from, to)`.
+    boolean hasBatchIn(long from, long to) {
+        for (int i = 0; i < count; i++) if (lastOffsets[slot(i)] >= from && lastOffsets[slot(i)] < to) return true;
+        return false;
+    }
+
     /// The earlier batch that `batch` repeats, or null.
     Appended.Duplicate repeated(Batch batch) {
         if (batch.producerEpoch() != epoch) return null;

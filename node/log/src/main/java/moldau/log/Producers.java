@@ -158,6 +158,11 @@ public final class Producers {
         return ids;
     }
 
+    /// Whether any producer [Producer#hasBatchIn] that range.
+    boolean hasBatchIn(long from, long to) {
+        return Arrays.stream(slots).anyMatch(each -> each != null && each.hasBatchIn(from, to));
+    }
+
     /// The newest epoch of `producerId` seen here; -1 if it is not known.
     public short epoch(long producerId) {
         Producer producer = find(producerId);

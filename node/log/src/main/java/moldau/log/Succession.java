@@ -111,6 +111,7 @@ public final class Succession {
     /// Takes start and high watermark of the original, as far as the copy goes.
     public static void follow(Log copy, Log original) {
         copy.purges().inherit(original.purges().endOffset());
+        copy.losses().givenUp.become(original.losses().givenUp);
         copy.epochNote().raise(original.epochNote().epoch());
         copy.highWatermark(original.highWatermark());
         copy.raiseStart(Math.min(original.earliestOffset(), copy.highWatermark()));

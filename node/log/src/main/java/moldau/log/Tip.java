@@ -127,6 +127,7 @@ final class Tip {
         batches.next();
         if (origin != Origin.QUORUM && batches.batch().hasProducerId()) {
             Appended refused = log.producers().check(batches.batch(), origin);
+            if (refused instanceof Appended.Duplicate original) return log.losses().checkRetry(original);
             if (refused != null) return refused;
         }
         at.appendTimeMs = log.settings().appendTime() && origin != Origin.QUORUM ? nowMs : -1;

@@ -217,6 +217,9 @@ final class Appends {
                 part.appended(partition, at, refused);
             }
             case Appended.Duplicate same -> part.duplicate(partition, same, refused);
+            case Appended.OriginalLost lost -> part.refuse(
+                    lost.isGivenUp() ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : Errors.KAFKA_STORAGE_ERROR,
+                    "the batch was written at offset " + lost.baseOffset() + ", but the broker has lost it");
             case Appended.OutOfOrder gap -> part.refuse(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
                     "sequence " + gap.actualSequence() + ", expected " + gap.expectedSequence());
             case Appended.StaleProducerEpoch stale -> part.refuse(Errors.INVALID_PRODUCER_EPOCH,

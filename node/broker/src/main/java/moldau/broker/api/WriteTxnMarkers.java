@@ -142,7 +142,10 @@ public final class WriteTxnMarkers implements Handler {
                 && partition.log().producers().epoch(marker.producerId()) == marker.producerEpoch()
                 // The largest epoch has no successor, so a transaction in it ends with a marker of the same epoch.
                 && !(marker.producerEpoch() == Short.MAX_VALUE && hasOpenTransaction(partition, marker.producerId()));
-        if (again) {
+        // The first marker may have been lost before the followers had it. Between transactions a second does no harm.
+        boolean mayBeLost = partition.log().losses().lacksBatches()
+                && !hasOpenTransaction(partition, marker.producerId());
+        if (again && !mayBeLost) {
             whenCommitted(partition, partition.log().endOffset(), error);
             return;
         }
@@ -199,7 +202,7 @@ public final class WriteTxnMarkers implements Handler {
             case Appended.Invalid invalid -> error.accept(
                     invalid.kind() == Appended.Invalid.Kind.COORDINATOR_FENCED
                             ? Errors.TRANSACTION_COORDINATOR_FENCED : Errors.UNKNOWN_SERVER_ERROR);
-            case Appended.Refused _, Appended.Duplicate _, Appended.OutOfOrder _ ->
+            case Appended.Refused _, Appended.Duplicate _, Appended.OriginalLost _, Appended.OutOfOrder _ ->
                     error.accept(Errors.KAFKA_STORAGE_ERROR);
         }
     }

@@ -336,10 +336,10 @@ final class GapFill {
             assert mayStartLater(survey) : "brokers " + survey.holders + " have records that are still needed";
             assert blocksReaders() || patience.crampedMs() >= host.waitMs() : patience;
         }
-        givenUpEnd = endOffset;
         // Remote storage serves what lies before the local start offset.
         long remoteEnd = survey.offset == log.startOffset() ? log.tier().copiedEnd() : 0;
         losses.lost(Math.max(survey.offset, remoteEnd), endOffset, cause);
+        givenUpEnd = endOffset;
     }
 
     /// Followers adopt their leader's start offset. That is like retention, unless old records are still current.

@@ -61,7 +61,7 @@ abstract class ReplicasFixture {
     static final Path LOG = new Path(TOPIC + "-0");
     private static final LogDir DATA = new LogDir("/data");
     private static final short BY_NAME = 11;
-    private static final long PRODUCER = 7;
+    static final long PRODUCER = 7;
 
     final Universe universe = new Universe(1, Weather.CALM);
     final Map<String, String> settings = new TreeMap<>(Map.of("log.dirs", DATA.path(),
@@ -194,7 +194,7 @@ abstract class ReplicasFixture {
         assertEquals(Errors.NONE, response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
-    private ProduceRequest produce(Head head, String key, String value) {
+    ProduceRequest produce(Head head, String key, String value) {
         var builder = new BatchBuilder();
         builder.append(host(CONTROLLER).clock().wallMs(), key.getBytes(StandardCharsets.UTF_8),
                 value == null ? null : value.getBytes(StandardCharsets.UTF_8));
