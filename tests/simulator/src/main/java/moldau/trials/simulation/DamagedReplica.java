@@ -12,10 +12,14 @@ record DamagedReplica(Machine machine, TopicPartition partition, Uuid topicId) {
         return machine.look(() -> machine.home(partition, topicId));
     }
 
+    LogFiles files() {
+        return LogFiles.read(machine, home());
+    }
+
     /// Whether its broker runs, and every closed segment has all its batches with right checksums.
     boolean isRepaired() {
         if (!machine.isReady()) return false;
-        LogFiles log = LogFiles.read(machine, home());
+        LogFiles log = files();
         return log.files().keySet().stream().filter(each -> each.startsWith(SEAL))
                 .allMatch(each -> isWhole(log, each.substring(SEAL.length()).split("-")));
     }

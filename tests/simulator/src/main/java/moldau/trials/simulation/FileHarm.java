@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.base.Disk;
@@ -24,6 +25,7 @@ final class FileHarm {
     private static final int MARK_BYTES = 38;
     private static final Path ASIDE = new Path("metadata.aside");
     private static final int OFFSET_DIGITS = 20;
+    private static final long NONE = -1;
     private static final List<FaultKind> LOSING_RECORDS =
             List.of(FaultKind.LOSE_SEGMENT, FaultKind.DELETE_FILES, FaultKind.DELETE_OPEN_FILES);
 
@@ -32,6 +34,8 @@ final class FileHarm {
     private final Aftermath aftermath;
     /// Null while no segment awaits its repair.
     private DamagedReplica lost;
+    /// The base offset of the active segment of `lost`, if that was deleted while its broker may still append to it.
+    private long unlinkedBase = NONE;
 
     FileHarm(Stage stage, Budget budget, Aftermath aftermath) {
         this.stage = stage;
@@ -114,14 +118,36 @@ final class FileHarm {
         List<DamagedReplica> logs = all.stream().filter(each -> !files(each.home(), ".log").isEmpty()).toList();
         if (logs.isEmpty() || lost != null) return;
         lost = logs.get(chance.below(logs.size()));
+        LogFiles before = lost.files();
         loss.accept(lost.home());
+        noteDestroyed(before, lost.files());
         lost.machine().losesFiles();
         budget.underWay(lost.machine());
         awaitRepair();
     }
 
+    /// Tells the [Canon] what the closed segments have lost. The offsets of a lost end get other records instead.
+    private void noteDestroyed(LogFiles before, LogFiles after) {
+        NavigableSet<Long> bases = before.segmentBases();
+        for (long base : bases.headSet(bases.last())) {
+            long end = after.endOfSegment(base);
+            if (end < before.endOfSegment(base)) stage.canon().destroyed(lost.partition(), end, bases.higher(base));
+        }
+        unlinkedBase = lost.machine().isUp() && !after.segmentBases().contains(bases.last()) ? bases.last() : NONE;
+    }
+
+    /// An active segment that was deleted under a running broker has an end only once the broker has begun the next.
+    private void noteUnlinked() {
+        if (unlinkedBase == NONE || !lost.machine().isReady()) return;
+        LogFiles files = lost.files();
+        if (!(files.segmentBases().higher(unlinkedBase) instanceof Long end)) return;
+        stage.canon().destroyed(lost.partition(), files.endOfSegment(unlinkedBase), end);
+        unlinkedBase = NONE;
+    }
+
     private void awaitRepair() {
         aftermath.later(LOOK_NANOS, () -> {
+            noteUnlinked();
             if (!lost.isRepaired()) {
                 awaitRepair();
                 return;

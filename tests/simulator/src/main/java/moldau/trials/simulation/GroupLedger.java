@@ -13,6 +13,7 @@ import moldau.client.TopicPartition;
 final class GroupLedger {
     private final Verdict verdict;
     private final Reached reached;
+    private final Canon canon;
     private final String group;
     private final Map<TopicPartition, Long> worked = new HashMap<>();
     private final Map<TopicPartition, Commit> committed = new HashMap<>();
@@ -21,9 +22,10 @@ final class GroupLedger {
 
     private record Commit(long offset, int generation) {}
 
-    GroupLedger(Verdict verdict, Reached reached, String group) {
+    GroupLedger(Verdict verdict, Reached reached, Canon canon, String group) {
         this.verdict = verdict;
         this.reached = reached;
+        this.canon = canon;
         this.group = group;
     }
 
@@ -35,8 +37,8 @@ final class GroupLedger {
     /// A member worked on the record at `offset`.
     void worked(TopicPartition partition, long offset, String member) {
         long end = end(partition);
-        verdict.check(offset <= end, "I58", member + " of " + group + " was given " + partition
-                + " offset " + offset + ", but nobody worked on offset " + end);
+        verdict.check(offset <= end || canon.maySkip(partition, end, offset), "I58", member + " of " + group
+                + " was given " + partition + " offset " + offset + ", but nobody worked on offset " + end);
         if (offset < end) reached.saw("a record was delivered again");
         worked.put(partition, Math.max(end, offset + 1));
     }

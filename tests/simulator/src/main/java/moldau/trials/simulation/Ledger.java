@@ -105,6 +105,7 @@ final class Ledger {
         for (long offset : log.keySet()) {
             long record = log.get(offset);
             read(partition, record, "the log at offset " + offset);
+            canon.exists(partition, offset, "the audit");
             if (verdict.isBroken()) return;
             Long before = places.put(record, offset);
             verdict.check(before == null, "I29", "record " + record + " of " + partition

@@ -3,9 +3,12 @@ package moldau.trials.simulation;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.Malformed;
@@ -48,6 +51,23 @@ record LogFiles(SortedMap<String, ByteBuffer> files) {
     /// The offset with which the name of a segment or a snapshot begins.
     static long offsetOf(String name) {
         return Long.parseLong(name.split("[-.]")[0]);
+    }
+
+    NavigableSet<Long> segmentBases() {
+        return files.keySet().stream().filter(name -> name.endsWith(".log")).map(LogFiles::offsetOf)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /// The offset after the intact batches with which a segment begins; `base` if its file is missing.
+    long endOfSegment(long base) {
+        long end = base;
+        var all = new Batches().over(files.getOrDefault("%020d.log".formatted(base), ByteBuffer.allocate(0)));
+        try {
+            while (all.next() && all.batch().isIntact()) end = all.batch().nextOffset();
+        } catch (Malformed _) {
+            // The intact batches end here.
+        }
+        return end;
     }
 
     /// The offset of the last producer snapshot before `offset`, or 0 if there is none.

@@ -29,10 +29,10 @@ final class Positions {
     void read(TopicPartition partition, Received received) {
         long record = Tag.record(received.value() == null ? null : ByteBuffer.wrap(received.value()));
         Long expected = next.put(partition, received.offset() + 1);
-        stage.verdict().check(expected == null || expected == received.offset(), "I28",
+        TopicPartition name = names.apply(partition);
+        stage.verdict().check(expected == null || stage.canon().maySkip(name, expected, received.offset()), "I28",
                 reader + " was to read " + partition + " offset " + expected + " next and read "
                 + received.offset());
-        TopicPartition name = names.apply(partition);
         stage.ledger().read(name, record, reader);
         stage.canon().seen(name, received.offset(), record, reader);
     }

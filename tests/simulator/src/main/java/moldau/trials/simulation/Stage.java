@@ -23,7 +23,7 @@ record Stage(
         var reached = new Reached();
         var canon = new Canon(verdict);
         return new Stage(universe, plan, verdict, reached, canon, new Ledger(verdict, canon),
-                new GroupLedger(verdict, reached, "group"), new StartLedger(verdict, reached), bootstrap, trace);
+                new GroupLedger(verdict, reached, canon, "group"), new StartLedger(verdict, reached), bootstrap, trace);
     }
 
     /// For who looks at the run.

@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.TreeMap;
 import moldau.base.sim.Universe;
@@ -11,6 +12,8 @@ import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The promises themselves, each broken once: a checker that cannot say no proves nothing.
 class LedgerTest {
@@ -21,7 +24,7 @@ class LedgerTest {
     private final Canon canon = new Canon(verdict);
     private final Ledger ledger = new Ledger(verdict, canon);
     private final Assignments assignments = new Assignments(verdict, 2);
-    private final GroupLedger group = new GroupLedger(verdict, new Reached(), "g");
+    private final GroupLedger group = new GroupLedger(verdict, new Reached(), canon, "g");
 
     private long acknowledged(TopicPartition partition, long offset) {
         long record = ledger.sending(partition, 1);
@@ -49,6 +52,31 @@ class LedgerTest {
         ledger.audit(P, log(0, first, last));
 
         assertFalse(verdict.isBroken());
+    }
+
+    @Test
+    void readersMaySkipOnlyDestroyedOffsetsThatNobodySaw() {
+        acknowledged(P, 0);
+        canon.destroyed(P, 0, 3);
+
+        assertTrue(canon.maySkip(P, 1, 3));
+        assertFalse(canon.maySkip(P, 0, 3));
+        assertFalse(canon.maySkip(P, 1, 4));
+        assertFalse(canon.maySkip(P, 3, 1));
+        assertFalse(canon.maySkip(Q, 1, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSkippedOffsetIsNeitherAcknowledgedLaterNorInTheLog(boolean isAcknowledged) {
+        canon.destroyed(P, 0, 1);
+        group.worked(P, 1, "member");
+        assertFalse(verdict.isBroken());
+
+        if (isAcknowledged) acknowledged(P, 0);
+        else ledger.audit(P, log(0, ledger.sending(P, 1)));
+
+        brokenIs("I28");
     }
 
     @Test
