@@ -57,10 +57,10 @@ final class FloorBenchmark {
     private static final int CLUSTER_PARTITIONS = 100;
     /// The batches of a request, when `moldau race --only cluster` writes at the highest rate.
     private static final int CLUSTER_BATCHES = 32;
-    /// These are the defaults. Moldau's followers and consumers leave their receive buffer to the system.
-    private static final SocketBuffers TO_BROKER = new SocketBuffers(128 << 10, 100 << 10);
-    private static final SocketBuffers TO_APACHE_CONSUMER = new SocketBuffers(100 << 10, 64 << 10);
-    private static final SocketBuffers TO_READER = new SocketBuffers(100 << 10, 0);
+    /// These are the defaults. Moldau's nodes and clients leave their buffers to the system, which 0 stands for.
+    private static final SocketBuffers TO_BROKER = new SocketBuffers(128 << 10, 0);
+    private static final SocketBuffers TO_APACHE_CONSUMER = new SocketBuffers(0, 64 << 10);
+    private static final SocketBuffers TO_READER = new SocketBuffers(0, 0);
     private static final SecretKeySpec KEY = new SecretKeySpec(new byte[32], "AES");
 
     /// Records escape to here, as they do to the list that a poll returns.
@@ -254,7 +254,7 @@ final class FloorBenchmark {
             if (buffers.receiveBytes > 0) listener.setOption(StandardSocketOptions.SO_RCVBUF, buffers.receiveBytes);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             var connection = new Connection(SocketChannel.open(listener.getLocalAddress()), listener.accept());
-            connection.from.setOption(StandardSocketOptions.SO_SNDBUF, buffers.sendBytes);
+            if (buffers.sendBytes > 0) connection.from.setOption(StandardSocketOptions.SO_SNDBUF, buffers.sendBytes);
             connection.from.setOption(StandardSocketOptions.TCP_NODELAY, true);
             opened.addAll(List.of(connection.from, connection.to));
             return connection;
