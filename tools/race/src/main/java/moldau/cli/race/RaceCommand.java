@@ -59,10 +59,10 @@ public final class RaceCommand {
                 .value("--rounds", "count", "the number of measured rounds (default: 5, or 3 with --quick)")
                 .value("--peer-setting", "key=value", "a setting for Apache Kafka where it runs as a single node; can"
                         + " be repeated")
-                .value("--partitions", "count", "failover and wide: the partitions on each broker (default: 6 and 3000)")
+                .value("--partitions", "count", "failover, wide: the partitions on each broker (default: 6 and 3000)")
                 .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
                         + " address; give three")
-                .flag("--without-peer", "failover and wide: measure only Moldau's nodes");
+                .flag("--without-peer", "failover, wide: measure only Moldau's nodes");
         return ClusterOptions.declare(grammar)
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
                         + PeerJars.KAFKA_VERSION)
