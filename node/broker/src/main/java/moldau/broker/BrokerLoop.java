@@ -1,5 +1,6 @@
 package moldau.broker;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ import moldau.broker.api.Local;
 import moldau.broker.api.Participation;
 import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
+import moldau.broker.carrier.Carriers;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.ConsumerGroupConfigs;
@@ -124,7 +126,7 @@ final class BrokerLoop {
     ///
     /// @param tier null without remote storage
     /// @param locals one for each event loop, in order; the list is filled as the loops are built
-    /// @param ofTransactions like `ofShareGroups`, the list of [Brokers#shares]
+    /// @param sharers the list of [Brokers#shares] for each purpose
     record Common(
             World world, NodeSettings node, Needs needs, List<DataDirectory> directories, Shards shards,
                     LogOpener opener,
@@ -132,7 +134,7 @@ final class BrokerLoop {
                     WriteTxnMarkers markers,
             ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
             SlowNodes slowNodes, RefillRoom refillRoom, BrokerObserver observer,
-            List<Brokers> ofTransactions, List<Brokers> ofShareGroups, SteadyFlushes flushes) {}
+            Map<String, List<Brokers>> sharers, Carriers carriers, SteadyFlushes flushes) {}
 
     /// @param settings gets each metadata change before replication does, so that settings such as throttles are
     ///     current
@@ -177,8 +179,8 @@ final class BrokerLoop {
         components.add(scrubbing);
         var brokers = new Brokers.Self(node.nodeId(), node.interBrokerListener(), needs.links());
         components.add(new MirrorLoop(new MirrorLoop.Parts(
-                world, node.settings(), brokers, needs.controller(), common.mirrors(), index == 0, needs.plugins()),
-                shard, assigned));
+                world, node.settings(), brokers, needs.controller(), common.mirrors(), index == 0, needs.plugins(),
+                common.carriers()), shard, assigned));
         this.tier = common.tier() == null ? null : tier(common, configs, fetchers);
         this.missingStore = tier == null ? new MissingStore(shard) : null;
         if (missingStore != null) components.add(missingStore);
@@ -186,7 +188,7 @@ final class BrokerLoop {
 
     private ShardTier tier(Common common, Configs configs, Fetchers fetchers) {
         var tier = new ShardTier(shard, common.shards(), common.tier(), assigned, configs,
-                purpose -> brokers(common.needs(), purpose),
+                sharedBrokers(common, "tier-writer"), () -> brokers(common.needs(), "tier-reader"),
                 common.refusedTopics().watching(common.needs().controller()));
         components.add(tier);
         shard.tiers(tier::of);
@@ -228,7 +230,7 @@ final class BrokerLoop {
     private Local coordinators(Common common, Configs configs, LogMoves moves) {
         Settings settings = node.settings();
         Needs needs = common.needs();
-        var brokers = brokers(needs, "txn").shares(common.ofTransactions());
+        var brokers = sharedBrokers(common, "txn");
         var shareConfigs = new ShareGroupConfigs(configs, shard::image);
         var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
@@ -256,7 +258,7 @@ final class BrokerLoop {
         Needs needs = common.needs();
         var coordinators = new ShareCoordinators(shard, node.settings(), configs, common.queueRoom().memory(),
                 (partition, why) -> LOG.error("Cannot load the share groups' progress in {}", partition, why));
-        Brokers brokers = brokers(needs, "share").shares(common.ofShareGroups());
+        Brokers brokers = sharedBrokers(common, "share");
         ControllerChannel controller = common.refusedTopics().watching(needs.controller());
         var creation = new TopicAutoCreation(controller, node.settings(), shard.loop());
         var states = new ShareStates(shard, common.shards(),
@@ -265,7 +267,7 @@ final class BrokerLoop {
         // Dead letters have their own connections, so that acknowledgements do not queue behind a write that waits for
         // replicas.
         var deadLetters = new DeadLetterSender(
-                shard, common.shards(), configs, brokers(needs, "dead-letters"), controller);
+                shard, common.shards(), configs, sharedBrokers(common, "dead-letters"), controller);
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
         var retention = new QueueRetention(shard, shareConfigs, states);
         shard.holds(retention);
@@ -273,6 +275,11 @@ final class BrokerLoop {
         List.of(coordinators, partitions, states, deadLetters, retention, lags).forEach(components::add);
         return new ShareLoop(partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), lags,
                 common.shareSessions());
+    }
+
+    private Brokers sharedBrokers(Common common, String purpose) {
+        List<Brokers> sharers = common.sharers().computeIfAbsent(purpose, _ -> new ArrayList<>());
+        return brokers(common.needs(), purpose).shares(sharers);
     }
 
     Brokers brokers(Needs needs, String purpose) {
@@ -285,12 +292,10 @@ final class BrokerLoop {
     private Fetchers replicate(Common common, Configs configs) {
         Needs needs = common.needs();
         CopyRules rules = CopyRules.of(node.settings(), world.memory(), world.loops().count());
-        var self = new Fetchers.Self(
-                node.nodeId(), needs.brokerEpoch(), node.interBrokerListener(), copying(needs.links()));
-        int loops = common.shards().count();
-        // Each event loop has its own fetchers, so num.replica.fetchers is divided among the loops.
-        var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
-                configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
+        var self = new Fetchers.Self(node.nodeId(), needs.brokerEpoch(), node.interBrokerListener(),
+                copying(needs.links()), common.carriers());
+        var fetchers = new Fetchers(self, shard, assigned, rules,
+                () -> configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS));
         components.add(fetchers);
         components.add(new LogReports(node.nodeId(), shard, needs.controller(), needs.brokerEpoch()));
         var proposals = new Proposals(new BrokerIncarnation(node.nodeId(), needs.brokerEpoch()), shard,

@@ -1,6 +1,7 @@
 package moldau.broker;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -25,6 +26,7 @@ import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
+import moldau.broker.carrier.Carriers;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
@@ -187,7 +189,7 @@ final class BrokerSide {
                 }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
                 queueRoom, refusedTopics, mirrors, slowNodes, new RefillRoom(), observer,
-                new ArrayList<>(), new ArrayList<>(), new SteadyFlushes());
+                new HashMap<>(), new Carriers(world.loops()), new SteadyFlushes());
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);

@@ -24,6 +24,7 @@ public final class SimHost {
     private MemoryBudget memory = MemoryBudget.DEFAULT;
     /// Null while its connections send what they are given.
     private Supplier<UnaryOperator<ByteBuffer>> rewriters;
+    private int connectedLoopsMax = Loops.CONNECTED_MAX;
     private boolean powered = true;
     private long stalledUntilNanos;
     private long pausedUntilNanos;
@@ -78,6 +79,15 @@ public final class SimHost {
         pausedUntilNanos = 0;
         life = process.apply(lives++);
         return life;
+    }
+
+    /// Sets [Loops#connectedMax] for the processes that start from now on, so that few loops behave as many do.
+    public void limitConnectedLoops(int count) {
+        connectedLoopsMax = count;
+    }
+
+    int connectedLoopsMax() {
+        return connectedLoopsMax;
     }
 
     /// Sets the memory of the processes that start from now on.

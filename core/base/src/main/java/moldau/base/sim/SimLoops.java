@@ -25,6 +25,11 @@ final class SimLoops implements Loops {
     }
 
     @Override
+    public int connectedMax() {
+        return world.host().connectedLoopsMax();
+    }
+
+    @Override
     public Loop data(int index) {
         return data[index];
     }

@@ -95,6 +95,11 @@ public final class Link {
         public Way(Network network, Loop loop, Clock clock, String clientId, int answerMs) {
             this(network, loop, clock, clientId, answerMs, null);
         }
+
+        /// The same way for another loop.
+        public Way on(Loop other) {
+            return new Way(network, other, clock, clientId, answerMs, bugs, silenceMs, clusterId);
+        }
     }
 
     /// What became of a request; one of the two is called, once.
@@ -195,6 +200,17 @@ public final class Link {
     /// The versions the node speaks; null while there is no connection.
     public Map<Api, ApiVersionsResponse.ApiVersion> versions() {
         return session == null ? null : session.versions;
+    }
+
+    /// Keeps the bytes of the response that a [Reply] is being told, as [FrameReader#share] does. Not where
+    /// [Manner#keepsAnswers].
+    public Buffers.Lease shareAnswer() {
+        return session.frames.share();
+    }
+
+    /// Whether any request has no outcome yet.
+    public boolean isAsking() {
+        return soonest() != null;
     }
 
     /// Gives the present connection up, with all that is asked. The next request makes a new one at once.

@@ -82,7 +82,8 @@ public final class Brokers implements Component {
     }
 
     /// Shares connections with the other event loops, so that their number does not grow with that of the loops. Only
-    /// for requests and responses without records, whose buffers belong to one loop. Before the start.
+    /// for requests whose records are on the heap, and for responses without any, which would borrow the carrier's
+    /// buffers. Before the start.
     ///
     /// @param sharers gets the instance of each loop, in their order
     public Brokers shares(List<Brokers> sharers) {

@@ -2,6 +2,7 @@ package moldau.broker.mirror;
 
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.Request;
@@ -23,8 +24,13 @@ interface BrokerCalls {
 
     /// Sends one request over `link`.
     static <A extends Response> CompletableFuture<A> call(Link link, Request request, int versionMax, Class<A> type) {
+        return call(reply -> link.ask(request, versionMax, reply), type);
+    }
+
+    /// @param send sends one request, whose outcome goes to the reply that it is given
+    static <A extends Response> CompletableFuture<A> call(Consumer<Link.Reply> send, Class<A> type) {
         var future = new CompletableFuture<A>();
-        link.ask(request, versionMax, new Link.Reply() {
+        send.accept(new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 future.complete(type.cast(response));

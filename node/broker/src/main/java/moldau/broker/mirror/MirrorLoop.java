@@ -10,6 +10,7 @@ import moldau.base.Loop;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
+import moldau.broker.carrier.Carriers;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.partition.Component;
@@ -62,7 +63,7 @@ public final class MirrorLoop implements Component {
     /// @param node the broker's own settings
     /// @param managesHere whether this is the event loop that runs the managers
     public record Parts(World world, Settings node, Brokers.Self self, ControllerChannel controller, MirrorBoard board,
-            boolean managesHere, NodePlugins plugins) {}
+            boolean managesHere, NodePlugins plugins, Carriers carriers) {}
 
     public MirrorLoop(Parts parts, Shard shard, AssignedPartitions assigned) {
         this.parts = parts;
@@ -183,7 +184,7 @@ public final class MirrorLoop implements Component {
 
     private void fetchFor(MirroredPartition partition, MirrorDefinition mirror) {
         if (!fetchers.containsKey(mirror.name())) {
-            SourceCluster source = connect(mirror);
+            SourceCluster source = connect(mirror, parts.carriers());
             if (source == null) {
                 partition.waits(unusable.get(mirror.name()));
                 return;
@@ -193,11 +194,17 @@ public final class MirrorLoop implements Component {
         fetchers.get(mirror.name()).add(partition);
     }
 
-    /// @return null if the mirror's security settings cannot be used
+    /// A node has one manager for each mirror, whose requests change things and must not be repeated on a detour.
     private SourceCluster connect(MirrorDefinition mirror) {
+        return connect(mirror, null);
+    }
+
+    /// @return null if the mirror's security settings cannot be used
+    private SourceCluster connect(MirrorDefinition mirror, Carriers carriers) {
         if (unusable.containsKey(mirror.name())) return null;
         try {
-            return new SourceCluster(parts.world(), logins, shard.loop(), mirror, shard.containment().ofLinks());
+            return new SourceCluster(
+                    parts.world(), logins, shard.loop(), mirror, shard.containment().ofLinks(), carriers);
         } catch (IllegalArgumentException | UncheckedIOException | DiskFault wrong) {
             // The reason may quote the file, which only the broker's operator may see.
             if (mirror.hasCredentialsFile()) LOG.error("Mirror {}: {}{}", mirror.name(), UNUSABLE, wrong.getMessage());

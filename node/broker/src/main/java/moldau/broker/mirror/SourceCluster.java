@@ -22,17 +22,19 @@ import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsNetwork;
+import moldau.broker.carrier.Carriers;
+import moldau.broker.carrier.PeerLine;
+import moldau.broker.carrier.PeerRoute;
 import moldau.broker.remote.LinkTimes;
 import moldau.broker.remote.LinkTimes.Purpose;
 import moldau.broker.remote.NodeLinks;
-import moldau.broker.remote.Peers;
 import moldau.broker.security.OutgoingLogins;
 import moldau.log.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.conversation.Addressee;
 import moldau.wire.conversation.ClusterPermission;
-import moldau.wire.conversation.Link;
+import moldau.wire.conversation.FrameReader;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.message.ListOffsetsRequest;
@@ -61,13 +63,20 @@ final class SourceCluster implements BrokerCalls {
     private static final int MISSES_MAX = 3;
     /// The last version of Metadata that tells what the user may do on the cluster.
     private static final int CLUSTER_OPERATIONS_UNTIL = 10;
+    static final int FETCH_BYTES = 4 << 20;
+    /// The expected size limit of a response: its records, plus the fields of each partition.
+    private static final int TRUSTED_FETCH_BYTES = FETCH_BYTES + (1 << 20);
+    /// As [PeerRoute.Terms] has them. A source may be far away.
+    private static final int SHORT_WAIT_MS = 25;
+    private static final long LATE_MS = 5_000;
 
     /// False while the settings of its topics show that it does not.
     boolean mayRunMoldau = true;
 
     private final MirrorDefinition definition;
-    private final Link.Way fetching;
-    private final Peers peers;
+    private final PeerRoute fetching;
+    private final PeerRoute asking;
+    private final PeerLine line;
     private final Map<Integer, Endpoint> brokers = new TreeMap<>();
     private final Map<String, Topic> topics = new TreeMap<>();
     /// For topics without an id, the brokers that have told less than is known since the last one that did not.
@@ -97,15 +106,26 @@ final class SourceCluster implements BrokerCalls {
         }
     }
 
+    /// @param carriers null for connections that no other event loop shares
     /// @throws IllegalArgumentException if the mirror's security settings cannot be used
-    SourceCluster(World world, OutgoingLogins logins, Loop loop, MirrorDefinition definition, Guard bugs) {
+    SourceCluster(World world, OutgoingLogins logins, Loop loop, MirrorDefinition definition, Guard bugs,
+            Carriers carriers) {
         this.definition = definition;
         this.clusterId = definition.sourceClusterId();
         Network network = network(world, logins, definition.client(), bugs);
         var links = new NodeLinks(network, world.clock(), null, LinkTimes.STANDARD);
         String clientId = "moldau-mirror-" + definition.name();
-        this.fetching = links.way(Purpose.MIRROR_FETCHES, loop, clientId, bugs);
-        this.peers = new Peers(links.way(Purpose.MIRRORING, loop, clientId, bugs));
+        this.fetching = new PeerRoute(carriers, links.way(Purpose.MIRROR_FETCHES, loop, clientId, bugs),
+                terms(Purpose.MIRROR_FETCHES, TRUSTED_FETCH_BYTES));
+        this.asking = new PeerRoute(carriers, links.way(Purpose.MIRRORING, loop, clientId, bugs),
+                terms(Purpose.MIRRORING, FrameReader.TRUSTED_BYTES_MAX));
+        this.line = new PeerLine(asking, bugs);
+    }
+
+    /// Event loops share connections only while they have the same credentials for the same mirror.
+    private PeerRoute.Terms terms(Purpose purpose, int trustedBytes) {
+        return new PeerRoute.Terms(
+                List.of(purpose, definition.name(), definition.client()), trustedBytes, SHORT_WAIT_MS, LATE_MS);
     }
 
     private Network network(World world, OutgoingLogins logins, Map<String, String> client, Guard bugs) {
@@ -145,7 +165,7 @@ final class SourceCluster implements BrokerCalls {
     }
 
     /// How to connect for fetches.
-    Link.Way fetching() {
+    PeerRoute fetching() {
         return fetching;
     }
 
@@ -170,8 +190,12 @@ final class SourceCluster implements BrokerCalls {
                 : definition.notTheSource(clusterId, otherCluster);
     }
 
-    private Link anyBrokerAt(Endpoint at) {
-        return peers.to(addressee(Addressee.ANY_NODE), at);
+    private PeerLine.Target anyBrokerAt(Endpoint at, int versionMax) {
+        return new PeerLine.Target(addressee(Addressee.ANY_NODE), at, versionMax);
+    }
+
+    private <A extends Response> CompletableFuture<A> call(PeerLine.Target to, Request request, Class<A> type) {
+        return BrokerCalls.call(reply -> line.ask(to, request, reply), type);
     }
 
     /// @return null if it is not known
@@ -232,7 +256,7 @@ final class SourceCluster implements BrokerCalls {
     }
 
     private CompletableFuture<Void> refresh(Endpoint at, Collection<String> names) {
-        return BrokerCalls.call(anyBrokerAt(at), about(names), Short.MAX_VALUE, MetadataResponse.class)
+        return call(anyBrokerAt(at, Short.MAX_VALUE), about(names), MetadataResponse.class)
                 .whenComplete((_, failure) -> {
                     if (failure != null) failed(MirrorFailure.otherCluster(failure));
                 }).thenAccept(answer -> learn(at, answer, names));
@@ -316,17 +340,17 @@ final class SourceCluster implements BrokerCalls {
     public <A extends Response> CompletableFuture<A> ask(int broker, Request request, int versionMax, Class<A> type) {
         Endpoint at = brokers.get(broker);
         return at == null ? CompletableFuture.failedFuture(new MirrorFailure("the source has no broker " + broker))
-                : BrokerCalls.call(peers.to(addressee(broker), at), request, versionMax, type);
+                : call(new PeerLine.Target(addressee(broker), at, versionMax), request, type);
     }
 
     <A extends Response> CompletableFuture<A> askAny(Request request, Class<A> type) {
-        return BrokerCalls.call(anyBrokerAt(next()), request, Short.MAX_VALUE, type);
+        return call(anyBrokerAt(next(), Short.MAX_VALUE), request, type);
     }
 
     /// Whether the source says that the mirror's user may describe the cluster.
     CompletableFuture<Boolean> mayDescribeCluster() {
         var request = MetadataRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true);
-        return BrokerCalls.call(anyBrokerAt(next()), request, CLUSTER_OPERATIONS_UNTIL, MetadataResponse.class)
+        return call(anyBrokerAt(next(), CLUSTER_OPERATIONS_UNTIL), request, MetadataResponse.class)
                 .thenCompose(answer -> ClusterPermission
                         .byOperations(answer.clusterAuthorizedOperations(), AclOperation.DESCRIBE)
                         .map(CompletableFuture::completedFuture)
@@ -373,7 +397,9 @@ final class SourceCluster implements BrokerCalls {
     }
 
     void close() {
-        peers.close();
+        line.close();
+        asking.close();
+        fetching.close();
         if (login != null) login.release();
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.Guard;
 import moldau.base.Printable;
+import moldau.broker.carrier.PeerLine;
 import moldau.broker.partition.Shard;
-import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ConfigResource;
@@ -31,9 +31,6 @@ import moldau.wire.mirror.TopicMirror;
 /// the source. It fetches as a consumer does, up to the high watermark and including open transactions.
 final class SourceFetcher {
     private static final int WAIT_MS = 250;
-    private static final int ANSWER_BYTES = 4 << 20;
-    /// The expected size limit of a response: its records, plus the fields of each partition.
-    private static final int TRUSTED_ANSWER_BYTES = ANSWER_BYTES + (1 << 20);
     private static final int PARTITION_BYTES = 1 << 20;
     private static final int THROTTLED_BYTES_MIN = 1 << 10;
     private static final int EPOCHS_SINCE = 12;
@@ -55,8 +52,9 @@ final class SourceFetcher {
     private final MirrorBoard board;
     private final TargetCluster target;
     private final SourceCluster source;
-    private final Peers fetches;
-    private final Portion portion = new Portion(ANSWER_BYTES);
+    /// For each broker of the source.
+    private final Map<Integer, PeerLine> lines = new TreeMap<>();
+    private final Portion portion = new Portion(SourceCluster.FETCH_BYTES);
     /// The partitions in fetch order. One that gets records moves to the end, so that full responses starve none.
     private final Set<MirroredPartition> partitions = new LinkedHashSet<>();
     /// The brokers of the source that have a fetch under way, or the pause after one.
@@ -79,7 +77,6 @@ final class SourceFetcher {
         this.board = board;
         this.target = target;
         this.source = source;
-        this.fetches = new Peers(source.fetching(), TRUSTED_ANSWER_BYTES);
         this.mirror = mirror;
     }
 
@@ -188,8 +185,9 @@ final class SourceFetcher {
         }
 
         void send(Map<MirroredPartition, SourceCluster.Leader> leaders) {
-            Link link = fetches.to(source.addressee(broker), source.endpoint(broker));
-            var offer = link.versions() == null ? null : link.versions().get(Api.FETCH);
+            PeerLine line = lines.computeIfAbsent(broker, _ -> new PeerLine(source.fetching(), guard));
+            var to = new PeerLine.Target(source.addressee(broker), source.endpoint(broker));
+            var offer = line.versions(to) == null ? null : line.versions(to).get(Api.FETCH);
             boolean hasEpochs = offer == null || offer.maxVersion() >= EPOCHS_SINCE;
             int bytes = mirror.bytesPerSecond() == 0 ? portion.bytes()
                     : (int) Math.min(portion.bytes(), Math.max(THROTTLED_BYTES_MIN, mirror.bytesPerSecond() / 4));
@@ -212,7 +210,7 @@ final class SourceFetcher {
             busy.add(broker);
             var request = FetchRequest.DEFAULT.withMaxWaitMs(isAnyHeld ? HELD_MS : WAIT_MS).withMinBytes(1)
                     .withMaxBytes(bytes).withTopics(topics).withWantsLogState(true);
-            link.ask(request, hasIds ? Short.MAX_VALUE : IDS_SINCE - 1, this);
+            line.fetch(hasIds ? to : new PeerLine.Target(to.node(), to.at(), IDS_SINCE - 1), request, this);
         }
 
         /// The id is the one that the source's metadata gave. [MirroredPartition#route] has compared it with the
@@ -335,7 +333,7 @@ final class SourceFetcher {
     void close() {
         isClosed = true;
         for (MirroredPartition each : partitions) each.fetch = null;
-        fetches.close();
+        lines.values().forEach(PeerLine::close);
         source.close();
     }
 }

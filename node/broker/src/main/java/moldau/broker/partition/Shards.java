@@ -31,9 +31,13 @@ public final class Shards {
     /// every second or third of them. Brokers with equally many loops agree, so a follower's loop fetches from one
     /// loop of the leader.
     public Shard of(Uuid topicId, int partition) {
-        if (shards.length == 1) return shards[0];
+        return shards[shards.length == 1 ? 0 : indexOf(topicId, partition, shards.length)];
+    }
+
+    /// The index of that shard on a node with so many loops.
+    public static int indexOf(Uuid topicId, int partition, int loops) {
         long mixed = ((topicId.high() ^ topicId.low()) + partition) * 0x9E3779B97F4A7C15L;
-        return shards[(int) ((mixed >>> 32) * shards.length >>> 32)];
+        return (int) ((mixed >>> 32) * loops >>> 32);
     }
 
     /// As [#of(Uuid, int)] where perhaps only the name is known.

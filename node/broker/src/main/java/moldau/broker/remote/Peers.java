@@ -125,6 +125,11 @@ public final class Peers {
         return link;
     }
 
+    /// Whether any request has no outcome yet.
+    public boolean isAsking() {
+        return links.values().stream().anyMatch(Link::isAsking);
+    }
+
     /// Closes the connection to one node; what waits is told so. The next request makes a new one.
     public void drop(Endpoint endpoint) {
         if (links.remove(endpoint) instanceof Link it) it.close();

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import moldau.base.Endpoint;
+import moldau.broker.carrier.PeerLine;
 import moldau.broker.partition.Partition;
-import moldau.broker.remote.Peers;
 import moldau.state.cluster.BrokerImage;
 import moldau.wire.Uuid;
 import moldau.wire.conversation.Link;
@@ -27,14 +27,14 @@ final class EpochNotice implements Link.Reply {
     private final Fetchers all;
     private final int leader;
     /// The fetcher's connections close when their last partition has left, so the notice has a connection of its own.
-    private final Peers peers;
+    private final PeerLine line;
     private long answeredMs = NEVER;
     private int underWay;
 
     EpochNotice(Fetchers all, int leader) {
         this.all = all;
         this.leader = leader;
-        this.peers = new Peers(all.way());
+        this.line = new PeerLine(all.route(), all.job(leader));
     }
 
     void leaderAnswered(long nowMs) {
@@ -61,7 +61,7 @@ final class EpochNotice implements Link.Reply {
         }
         if (topics.isEmpty()) return;
         underWay++;
-        peers.to(leader, at).ask(FetchRequest.DEFAULT
+        line.ask(all.target(leader, at), FetchRequest.DEFAULT
                 .withReplicaState(new FetchRequest.ReplicaState(all.self().id(), all.self().epoch().getAsLong()))
                 .withTopics(List.copyOf(topics.values())), this);
     }
@@ -85,6 +85,6 @@ final class EpochNotice implements Link.Reply {
     }
 
     void close() {
-        peers.close();
+        line.close();
     }
 }

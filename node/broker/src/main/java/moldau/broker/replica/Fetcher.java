@@ -75,7 +75,7 @@ final class Fetcher {
         this.guard = all.job(leader);
         this.send = guard.task(this::send);
         this.notice = new EpochNotice(all, leader);
-        for (int i = 0; i < LANES; i++) lanes[i] = new Lane(all, this);
+        for (int i = 0; i < LANES; i++) lanes[i] = new Lane(all, this, all.route());
     }
 
     int leader() {
@@ -114,6 +114,7 @@ final class Fetcher {
     void markDue(Followed one) {
         if (!one.isDue) due.add(one);
         one.isDue = true;
+        if (one.isFetching()) one.lane().recall();
     }
 
     /// Something may be asked that could not before.
@@ -206,7 +207,7 @@ final class Fetcher {
     private long askThrottled(List<Followed> throttled, long nowMs) {
         Throttle throttle = all.shard().throttles().following();
         if (throttle.isExceeded()) return nowMs + throttle.pauseMs();
-        if (throttledLane == null) throttledLane = new Lane(all, this);
+        if (throttledLane == null) throttledLane = new Lane(all, this, all.throttledRoute());
         // Within a fetch session, the leader keeps the same order by itself.
         throttled.sort(LONGEST_WAIT_FIRST);
         throttledLane.ask(all.endpoint(leader), throttled, Math.min(all.rules().waitMs(), THROTTLED_WAIT_MS_MAX));

@@ -6,6 +6,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import moldau.base.Endpoint;
+import moldau.broker.carrier.Carriers;
+import moldau.broker.carrier.PeerLine;
+import moldau.broker.carrier.PeerRoute;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
@@ -16,6 +19,8 @@ import moldau.broker.remote.NodeLinks;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
+import moldau.wire.conversation.Addressee;
+import moldau.wire.conversation.FrameReader;
 import moldau.wire.conversation.Link;
 
 /// Copies what others lead to the partitions of one shard: one or several [Fetcher]s for each leader.
@@ -23,13 +28,23 @@ import moldau.wire.conversation.Link;
 public final class Fetchers implements Component {
     /// One event loop gains nothing from more connections to one leader.
     private static final int PER_LEADER_MAX = 256;
+    /// A response gets its whole buffer at once, as one that grows has to be copied. It is larger than its records, by
+    /// a row for each partition.
+    private static final int ROWS_BYTES = 1 << 20;
+    private static final int TRUSTED_RECORDS_MAX = 64 << 20;
+    /// As [PeerRoute.Terms] has them. A detour begins before fast failover takes a stalled loop for a failure.
+    private static final int SHORT_WAIT_MS = 5;
+    private static final long LATE_MS = 500;
+    private static final long REPAIR_LATE_MS = 5_000;
 
     private final Self self;
     private final Shard shard;
     private final AssignedPartitions assigned;
     private final CopyRules rules;
     private final Link.Way way;
-    private final IntSupplier perLeader;
+    private final PeerRoute route;
+    private final PeerRoute throttledRoute;
+    private final IntSupplier ofNode;
     private final TreeMap<Integer, Fetcher[]> byLeader = new TreeMap<>();
     private final TreeMap<Integer, GuardedJob> jobs = new TreeMap<>();
     private final DeferredFollowers deferred;
@@ -44,19 +59,42 @@ public final class Fetchers implements Component {
     ///
     /// @param epoch of its registration; -1 before
     /// @param listener brokers use among themselves
-    public record Self(int id, LongSupplier epoch, String listener, NodeLinks links) {}
+    public record Self(int id, LongSupplier epoch, String listener, NodeLinks links, Carriers carriers) {}
 
-    /// @param perLeader fetchers of this shard for one leader now, as configured
-    public Fetchers(Self self, Shard shard, AssignedPartitions assigned, CopyRules rules, IntSupplier perLeader) {
+    /// @param ofNode `num.replica.fetchers` as of now
+    public Fetchers(Self self, Shard shard, AssignedPartitions assigned, CopyRules rules, IntSupplier ofNode) {
         this.self = self;
         this.shard = shard;
         this.assigned = assigned;
         this.rules = rules;
         this.deferred = new DeferredFollowers(this);
-        this.perLeader = () -> Math.min(perLeader.getAsInt(), PER_LEADER_MAX);
-        this.count = this.perLeader.getAsInt();
-        this.way = self.links().way(Purpose.REPLICATION, shard.loop(),
-                "broker-" + self.id() + "-fetcher-" + shard.loop().index(), shard.containment().ofLinks());
+        this.ofNode = ofNode;
+        this.way = way("fetcher");
+        int answerBytes = Math.min(rules.answerBytes(), TRUSTED_RECORDS_MAX) + ROWS_BYTES;
+        this.route = route(way, "replication", answerBytes, LATE_MS);
+        this.throttledRoute = route(way, "throttled replication", answerBytes, LATE_MS);
+        configure();
+    }
+
+    private Link.Way way(String purpose) {
+        return self.links().way(Purpose.REPLICATION, shard.loop(),
+                "broker-" + self.id() + "-" + purpose + "-" + shard.loop().index(), shard.containment().ofLinks());
+    }
+
+    private PeerRoute route(Link.Way by, String purpose, int answerBytes, long lateMs) {
+        return new PeerRoute(self.carriers(), by, new PeerRoute.Terms(purpose, answerBytes, SHORT_WAIT_MS, lateMs));
+    }
+
+    /// Divides `num.replica.fetchers` among the event loops.
+    ///
+    /// @return whether this loop's number of fetchers has changed
+    private boolean configure() {
+        int wanted = ofNode.getAsInt();
+        int before = count;
+        route.groupsAtLeast(wanted);
+        throttledRoute.groupsAtLeast(wanted);
+        count = Math.min(Math.ceilDiv(wanted, self.carriers().loopCount()), PER_LEADER_MAX);
+        return count != before;
     }
 
     /// The partition follows somebody else, or in another epoch, or nobody.
@@ -99,7 +137,7 @@ public final class Fetchers implements Component {
             if (shard.held(topic.id(), index) instanceof Partition held) held.changed();
         });
         deferred.reconsider();
-        if (count != perLeader.getAsInt()) spread();
+        if (configure()) spread();
         for (Fetcher[] of : byLeader.values()) {
             for (Fetcher each : of) if (each != null) each.wake();
         }
@@ -107,7 +145,6 @@ public final class Fetchers implements Component {
 
     private void spread() {
         closeAll();
-        count = perLeader.getAsInt();
         for (Partition each : shard.partitions()) if (each.following() != null) follow(each);
     }
 
@@ -167,8 +204,21 @@ public final class Fetchers implements Component {
         return rules;
     }
 
-    Link.Way way() {
-        return way;
+    PeerRoute route() {
+        return route;
+    }
+
+    PeerRoute throttledRoute() {
+        return throttledRoute;
+    }
+
+    /// @param purpose is part of the client id
+    PeerRoute repairRoute(String purpose) {
+        return route(way(purpose), purpose, FrameReader.TRUSTED_BYTES_MAX, REPAIR_LATE_MS);
+    }
+
+    PeerLine.Target target(int broker, Endpoint at) {
+        return new PeerLine.Target(way.clusterId() == null ? null : new Addressee(way.clusterId(), broker), at);
     }
 
     /// @return null while the metadata does not tell where that broker is

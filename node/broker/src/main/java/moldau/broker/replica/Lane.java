@@ -3,7 +3,8 @@ package moldau.broker.replica;
 import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.Endpoint;
-import moldau.broker.remote.Peers;
+import moldau.broker.carrier.PeerLine;
+import moldau.broker.carrier.PeerRoute;
 import moldau.broker.remote.Portion;
 import moldau.log.Appended;
 import moldau.replication.isr.Cut;
@@ -20,20 +21,17 @@ import moldau.wire.message.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One connection to a leader with its fetch session, and the fetch that is under way on it.
+/// One connection to a leader with its fetch session, and the fetch that is under way on it. On a node with many event
+/// loops, it is a share in a connection ([PeerLine]).
 final class Lane {
     private static final Logger LOG = LoggerFactory.getLogger(Lane.class);
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long EARLIEST_LOCAL = -4;
-    /// A response gets its whole buffer at once, as one that grows has to be copied. It is larger than its records, by
-    /// a row for each partition.
-    private static final int ROWS_BYTES = 1 << 20;
-    private static final int TRUSTED_RECORDS_MAX = 64 << 20;
 
     private final Fetchers all;
     private final Fetcher fetcher;
-    private final Peers peers;
+    private final PeerLine line;
     private final Portion portion;
     private Link.Reply underWay;
     private long askedMs;
@@ -41,10 +39,10 @@ final class Lane {
     private long answeredMs;
     private final FetchSession<Followed> session = new FetchSession<>();
 
-    Lane(Fetchers all, Fetcher fetcher) {
+    Lane(Fetchers all, Fetcher fetcher, PeerRoute route) {
         this.all = all;
         this.fetcher = fetcher;
-        this.peers = new Peers(all.way(), Math.min(all.rules().answerBytes(), TRUSTED_RECORDS_MAX) + ROWS_BYTES);
+        this.line = new PeerLine(route, fetcher.guard());
         this.portion = new Portion(all.rules().answerBytes());
     }
 
@@ -64,6 +62,11 @@ final class Lane {
     /// When the latest of them did.
     long answeredMs() {
         return answeredMs;
+    }
+
+    /// As [PeerLine#recall].
+    void recall() {
+        line.recall();
     }
 
     /// For [Followed#leaveLane].
@@ -105,7 +108,8 @@ final class Lane {
                 if (underWay == this) fetcher.guard().run(() -> lost(why.why()));
             }
         };
-        peers.to(fetcher.leader(), at).ask(session.requestChanges(request, ready, rules.partitionBytes()), underWay);
+        line.fetch(all.target(fetcher.leader(), at),
+                session.requestChanges(request, ready, rules.partitionBytes()), underWay);
     }
 
     private void lost(String why) {
@@ -274,7 +278,7 @@ final class Lane {
     private void enterTier(Followed of, long logStart) {
         Endpoint at = all.endpoint(fetcher.leader());
         if (at == null) failed(of, "its address is not known");
-        else new TierEntry(all, fetcher, of, peers.to(fetcher.leader(), at), logStart).start();
+        else new TierEntry(all, fetcher, of, line, all.target(fetcher.leader(), at), logStart).start();
     }
 
     /// Asks where the leader's log ends, and then where it starts.
@@ -306,7 +310,7 @@ final class Lane {
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(all.self().id())
                 .withTopics(List.of(ListOffsetsRequest.Topic.DEFAULT
                         .withName(of.partition.name().topic()).withPartitions(List.of(row))));
-        peers.to(fetcher.leader(), at).ask(request, new Link.Reply() {
+        line.ask(all.target(fetcher.leader(), at), request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 fetcher.guard().run(() -> bound(of, (ListOffsetsResponse) response, then));
@@ -341,6 +345,6 @@ final class Lane {
         underWay = null;
         release();
         session.end();
-        peers.close();
+        line.close();
     }
 }

@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Endpoint;
+import moldau.broker.carrier.PeerLine;
 import moldau.broker.fetch.LogStates;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.broker.remote.LinkTimes.Purpose;
-import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
@@ -27,7 +26,7 @@ final class ReplicaReader {
 
     private final Fetchers all;
     private final Shard shard;
-    private final Peers peers;
+    private final PeerLine line;
     private final Portion portion = new Portion(PORTION_BYTES);
     private boolean isClosed;
 
@@ -35,9 +34,7 @@ final class ReplicaReader {
     ReplicaReader(Fetchers fetchers, String purpose) {
         this.all = fetchers;
         this.shard = fetchers.shard();
-        this.peers = new Peers(fetchers.self().links().way(Purpose.REPLICATION, shard.loop(),
-                "broker-" + fetchers.self().id() + "-" + purpose + "-" + shard.loop().index(),
-                shard.containment().ofLinks()));
+        this.line = new PeerLine(fetchers.repairRoute(purpose), shard.containment().ofLinks());
     }
 
     /// The leader first, then those in sync, then the rest.
@@ -60,7 +57,7 @@ final class ReplicaReader {
             return;
         }
         FetchRequest request = request(partition, offset, Math.min(bytesMax, portion.bytes()));
-        peers.to(broker, at).ask(request, new Link.Reply() {
+        line.ask(all.target(broker, at), request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 portion.arrived();
@@ -104,6 +101,6 @@ final class ReplicaReader {
 
     void close() {
         isClosed = true;
-        peers.close();
+        line.close();
     }
 }

@@ -2,6 +2,7 @@ package moldau.broker.replica;
 
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.broker.carrier.PeerLine;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
@@ -27,14 +28,16 @@ final class TierEntry {
     private final Fetchers all;
     private final Fetcher fetcher;
     private final Followed of;
-    private final Link leader;
+    private final PeerLine line;
+    private final PeerLine.Target leader;
     private final long logStart;
 
     /// @param logStart as the leader announced it; it can be believed, because this leader serves remote storage
-    TierEntry(Fetchers all, Fetcher fetcher, Followed of, Link leader, long logStart) {
+    TierEntry(Fetchers all, Fetcher fetcher, Followed of, PeerLine line, PeerLine.Target leader, long logStart) {
         this.all = all;
         this.fetcher = fetcher;
         this.of = of;
+        this.line = line;
         this.leader = leader;
         this.logStart = logStart;
     }
@@ -99,7 +102,7 @@ final class TierEntry {
     }
 
     private void sendToLeader(Request request, Consumer<Response> then) {
-        leader.ask(request, new Link.Reply() {
+        line.ask(leader, request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 if (of.isCurrent()) fetcher.guard().run(() -> then.accept(response));

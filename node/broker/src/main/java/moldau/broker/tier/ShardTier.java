@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import moldau.base.Containment;
 import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
@@ -52,19 +52,18 @@ public final class ShardTier implements Component {
     private final Map<Partition, TieredPartition> partitions = new LinkedHashMap<>();
     private boolean isStopped;
 
-    /// @param brokers makes connections to other brokers for a purpose
+    /// @param reading makes the connections of the one loop that reads the remote log metadata
     public ShardTier(
             Shard shard, Shards shards, BrokerTier tier, AssignedPartitions assigned, Configs configs,
-            Function<String, Brokers> brokers, ControllerChannel controller) {
+            Brokers writing, Supplier<Brokers> reading, ControllerChannel controller) {
         this.shard = shard;
         this.tier = tier;
         this.assigned = assigned;
         this.configs = configs;
         this.reads = bug -> shard.containment().report(Containment.Part.JOB, "reading from remote storage", bug);
-        Brokers writing = brokers.apply("tier-writer");
         this.topic = new CatalogTopic(shard, shards, tier, writing);
         this.reader = shard.loop().index() > 0 ? null : new CatalogReader(
-                shard, shards, tier, new CatalogReader.Channels(brokers.apply("tier-reader"), writing, controller));
+                shard, shards, tier, new CatalogReader.Channels(reading.get(), writing, controller));
         this.steps = new TierSteps(shard, tier, topic, meters);
         this.deleted = new DeletedTopics(this, controller);
         this.runs = new RunCache(this);

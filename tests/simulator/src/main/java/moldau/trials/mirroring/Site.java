@@ -22,6 +22,7 @@ import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.trials.past.ClusterPast;
 import moldau.trials.past.CoordinatorPast;
+import moldau.trials.simulation.SharedConnections;
 import moldau.wire.Uuid;
 import moldau.wire.mirror.MirrorDefinition;
 
@@ -90,7 +91,7 @@ final class Site {
 
     void start(int id) {
         if (isUp(id)) return;
-        SimWorld world = host(id).boot(loops);
+        SimWorld world = host(id).boot(SharedConnections.arrange(universe.seed(), host(id), loops));
         var directories = new Directories(world, List.of(DIR), DIR);
         String clusterId = new Uuid(name.hashCode(), 1).toString();
         if (directories.isUnformatted() && past != null) {

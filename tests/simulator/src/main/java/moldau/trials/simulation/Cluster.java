@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
 import moldau.base.sim.Chance;
+import moldau.base.sim.SimHost;
 import moldau.base.sim.Universe;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Voter;
@@ -40,8 +41,10 @@ final class Cluster {
         var chance = new Chance(stage.plan().seed(), "cluster", 0);
         boolean hasManyLoops = shape.isEverything() || shape.focus().isWild();
         for (int id = 1; id <= shape.machines(); id++) {
-            machines.add(new Machine(stage, stage.universe().host(name(id)), addresses(id, stage),
-                    shape.disks(), hasManyLoops ? 2 + chance.below(3) : 1 + chance.below(2)));
+            SimHost host = stage.universe().host(name(id));
+            int loops = hasManyLoops ? 2 + chance.below(3) : 1 + chance.below(2);
+            machines.add(new Machine(stage, host, addresses(id, stage), shape.disks(),
+                    SharedConnections.arrange(stage.plan().seed(), host, loops)));
         }
     }
 

@@ -7,14 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import moldau.base.Loops;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Head;
@@ -36,8 +33,6 @@ class ManyLoopsTest {
     /// Each directory gets so many logs that a shutdown syncs them together.
     private static final int PARTITIONS = 540;
     private static final int TRANSACTIONS = 60;
-    private static final String FETCHERS = "broker-#-fetcher-#";
-    private static final int FETCHER_LANES = 3;
 
     /// What the first broker did.
     ///
@@ -85,43 +80,27 @@ class ManyLoopsTest {
         effort.longestLanes.put(phase, cluster.host(1).life().takeLongestLane());
     }
 
-    /// Replication is the exception. Each loop fetches for its own partitions, so that no record passes through a
-    /// second loop, and so it has its own connections to each leader.
     @Test
     void connectionsDoNotGrow() {
-        Map<String, Integer> few = connections(4);
+        Map<String, Integer> few = connections(Loops.CONNECTED_MAX);
         Map<String, Integer> many = connections(MANY);
         String both = "few loops: " + few + ", many: " + many;
 
         assertTrue(few.containsKey("broker-#-txn-#"), both);
-        assertTrue(many.remove(FETCHERS) <= FETCHER_LANES * MANY * BROKERS * (BROKERS - 1), both);
+        // A fetcher opens its second and third connection only when it needs them, which is a matter of timing.
+        int ofFewFetchers = 3 * Loops.CONNECTED_MAX * BROKERS * (BROKERS - 1);
+        assertTrue(few.put("broker-#-fetcher-#", ofFewFetchers) <= ofFewFetchers, both);
         many.forEach((kind, count) -> assertTrue(count <= few.getOrDefault(kind, 0), kind + " with " + both));
     }
 
     /// Returns how many connections were opened, by their client ids without the numbers.
     private static Map<String, Integer> connections(int loops) {
         var cluster = new TwoDiskCluster(BROKERS, loops);
-        var opened = new TreeMap<String, Integer>();
-        cluster.universe.fabric().tap(() -> clientId(id -> opened.merge(id.replaceAll("\\d+", "#"), 1, Integer::sum)));
+        Map<String, Integer> opened = OpenedConnections.count(cluster.universe);
         cluster.start();
-        TopicImage topic = cluster.create("t", 4 * MANY);
+        TopicImage topic = cluster.create("t", PARTITIONS);
         IntStream.range(0, TRANSACTIONS).forEach(each -> transact(cluster, topic, each));
         return opened;
-    }
-
-    /// Returns a reader of a connection's bytes, which tells `heard` the client id of the first request.
-    private static Consumer<byte[]> clientId(Consumer<String> heard) {
-        int lengthAt = 12;
-        int idAt = lengthAt + Short.BYTES;
-        var bytes = new ByteArrayOutputStream();
-        boolean[] isTold = {false};
-        return more -> {
-            if (isTold[0]) return;
-            bytes.writeBytes(more);
-            int length = bytes.size() < idAt ? 0 : ByteBuffer.wrap(bytes.toByteArray()).getShort(lengthAt);
-            isTold[0] = bytes.size() >= idAt + length;
-            if (isTold[0]) heard.accept(new String(bytes.toByteArray(), idAt, length, StandardCharsets.UTF_8));
-        };
     }
 
     /// Commits one record on each broker.

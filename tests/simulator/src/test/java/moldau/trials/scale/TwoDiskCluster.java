@@ -60,7 +60,7 @@ final class TwoDiskCluster {
     private final SimWorld clients = universe.host("clients").boot(1);
     private final int loops;
     private final Map<Integer, Node> nodes = new TreeMap<>();
-    private final Links links;
+    private Links links;
 
     TwoDiskCluster(int brokers, int loops) {
         LogProvider.install();
@@ -77,6 +77,11 @@ final class TwoDiskCluster {
     private Links connect() {
         return Links.of(clients,
                 Settings.parse(AdminSettings.TABLE, Map.of("bootstrap.servers", "n1:9092")).orThrow(), 60_000);
+    }
+
+    /// Later requests take new connections, so that they wait behind no earlier one.
+    void reconnect() {
+        links = connect();
     }
 
     void start() {
