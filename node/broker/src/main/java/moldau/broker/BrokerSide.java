@@ -260,8 +260,7 @@ final class BrokerSide {
                     + " needed, and accepts {} connections at a time. To allow more, raise `ulimit -n` or LimitNOFILE",
                     allowed.limit(), allowed.keptMax(), allowed.connectionsMax());
         }
-        int benches = shards.count() * Math.max(1, directories.size());
-        return Math.clamp(allowed.keptMax() / benches, KEPT_FILES_MIN, KEPT_FILES_MAX);
+        return Math.clamp(dirs.shareOf(allowed.keptMax()) / shards.count(), KEPT_FILES_MIN, KEPT_FILES_MAX);
     }
 
     /// Controllers' listeners are counted apart. Where brokers have a listener of their own, clients cannot

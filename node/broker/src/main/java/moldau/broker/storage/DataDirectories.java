@@ -37,6 +37,12 @@ public final class DataDirectories {
         return found;
     }
 
+    /// Divides the files that may stay open among the directories that have replicas. If a share is too small for its
+    /// partitions, every write has to open a file, so none goes to a directory of the metadata log alone.
+    public int shareOf(int files) {
+        return files / (int) Math.max(1, found.stream().filter(each -> has(each.disk().dir())).count());
+    }
+
     public boolean has(LogDir dir) {
         return all.contains(dir);
     }

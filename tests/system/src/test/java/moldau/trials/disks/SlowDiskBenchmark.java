@@ -33,7 +33,7 @@ class SlowDiskBenchmark {
     private static final String VALUE = "x".repeat(100);
     private static final List<String> JVM = List.of("-Xms2g", "-Xmx2g", "-XX:-UseSerialGC", "-XX:+UseG1GC",
             "-XX:ParallelGCThreads=2", "-XX:ConcGCThreads=1", "-XX:TieredStopAtLevel=4", "-XX:CICompilerCount=2",
-            "-da", "-ea:moldau...");
+            "-XX:MaxGCPauseMillis=20", "-da", "-ea:moldau...");
 
     @TempDir
     Path home;
