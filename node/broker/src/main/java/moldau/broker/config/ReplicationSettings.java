@@ -26,7 +26,8 @@ public final class ReplicationSettings {
                             + "of them."));
     public static final Setting<Integer> NUM_REPLICA_FETCHERS =
             TABLE.add(ofInt("num.replica.fetchers", 1).atLeast(1).high().clusterWide()
-                    .note("Fetchers per leader to copy from, divided among the event loops; each has at least one."));
+                    .note("Fetchers per leader to copy from. A broker has at least one for each event loop, up to"
+                            + " eight. Further event loops share them."));
     public static final Setting<Integer> REPLICA_FETCH_BACKOFF_MS =
             TABLE.add(ofInt("replica.fetch.backoff.ms", 1_000).atLeast(0)
                     .note("Longest pause of a fetcher after repeated errors."));
