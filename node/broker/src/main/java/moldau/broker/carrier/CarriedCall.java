@@ -3,7 +3,6 @@ package moldau.broker.carrier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Map;
-import java.util.Set;
 import moldau.base.Buffers;
 import moldau.base.Loop;
 import moldau.base.Task;

@@ -137,7 +137,7 @@ public final class PeerLine {
             if (!open.remove(call)) return;
             if (call.isMerged) carriedVersions = call.versions;
             tell.run();
-            // A fetcher asks again at the end of the turn, before this runs. The carrier waits for the one or the other.
+            // A fetcher asks again at the end of the turn, before this runs. The carrier waits for either.
             if (call.isMerged) loop.atTurnEnd(guard.task(() -> restAfter(call)));
         });
     }

@@ -3,7 +3,6 @@ package moldau.broker.carrier;
 import java.util.HashMap;
 import java.util.Map;
 import moldau.base.Endpoint;
-import moldau.broker.remote.Peers;
 import moldau.wire.conversation.Addressee;
 import moldau.wire.conversation.Link;
 import org.slf4j.Logger;
@@ -27,7 +26,7 @@ public final class PeerRoute {
 
     /// @param purpose equal for the routes of all loops that may share connections. They have the same credentials, and
     ///     their fetches differ only in partitions, sizes and waits.
-    /// @param trustedAnswerBytes as for [Peers]
+    /// @param trustedAnswerBytes as for [moldau.broker.remote.Peers]
     /// @param shortWaitMs the longest time for which one loop's fetch may wait for the long polls of others
     /// @param lateMs how long a response may take before a detour, beside the time for which a fetch may wait
     public record Terms(Object purpose, int trustedAnswerBytes, int shortWaitMs, long lateMs) {}
