@@ -176,6 +176,7 @@ final class ResumePointTest {
         moveResumePoint();
         ByteBuffer old = SmallFile.bytes(disk, file(ResumePoint.FILE));
         log.truncateTo(16, NOW);
+        Written.flush(log);
         epoch++;
         transact(2);
         moveResumePoint();
