@@ -9,7 +9,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.RollPace;
 
-/// Makes up for the rolls that the [RollPace] has postponed, one at a time in each log directory. The next one waits for
+/// Makes up for the rolls that the [RollPace] has postponed, one at a time in each log directory. The next one awaits
 /// the flush of the last, so that a slow disk gets no queue of them. On the shard's loop.
 final class PostponedRolls {
     private final Shard shard;
