@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>dev.moldau</groupId>
@@ -9,6 +10,7 @@
   <packaging>pom</packaging>
   <name>Moldau</name>
   <description>Event streaming: what Apache Kafka is, written anew in Java.</description>
+  <url>${publisher.site}</url>
 
   <licenses>
     <license>
@@ -16,6 +18,20 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+
+  <developers>
+    <developer>
+      <name>${publisher.name}</name>
+      <email>${publisher.email}</email>
+    </developer>
+  </developers>
+
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+       child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${publisher.git}</connection>
+    <developerConnection>scm:git:${publisher.git}</developerConnection>
+    <url>${publisher.git}</url>
+  </scm>
 
   <modules>
     <module>core/codegen</module>
@@ -50,6 +66,12 @@
     <!-- Moldau's version. After you change it, run .ci/write-docs, which writes it into the manual and the chart. -->
     <revision>0.7.0</revision>
 
+    <!-- Whoever publishes to Maven Central fills these in: docs/internals/packages.md. -->
+    <publisher.name/>
+    <publisher.email/>
+    <publisher.site/>
+    <publisher.git/>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The files in a jar get this date, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -59,34 +81,36 @@
     <java.program>java</java.program>
 
     <!-- What we stand on: docs/internals/decisions names each choice. -->
-    <zstd.version>1.5.7-29</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.17.1</lz4.version>
-    <snappy.version>1.1.10.12</snappy.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jetty.version>12.1.16</jetty.version>
     <nimbus-jose.version>10.11.1</nimbus-jose.version>
     <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <avro.version>1.12.2</avro.version>
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <google-common-protos.version>2.85.0</google-common-protos.version>
     <gson.version>2.15.0</gson.version>
     <msgpack.version>0.9.12</msgpack.version>
+    <!-- Later versions withdraw the lenient reading of misplaced quotes, which imports rely on. -->
     <fastcsv.version>4.3.0</fastcsv.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <!-- This is Apache Kafka's version: programs' RocksDBConfigSetters link to it, and a downgrade must open the stores. -->
     <rocksdb.version>10.1.3</rocksdb.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.7</awssdk.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <junit.version>6.1.3</junit.version>
     <kerby.version>2.1.2</kerby.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <jazzer.version>0.30.0</jazzer.version>
     <spring-kafka.version>4.2.0</spring-kafka.version>
     <kafka.version>4.4.0</kafka.version>
@@ -359,6 +383,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
         <!-- Later versions do not run on Maven 3.8. -->
@@ -468,7 +493,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
             <executions>
               <execution><id>sources</id><goals><goal>jar-no-fork</goal></goals></execution>
             </executions>
@@ -513,6 +537,9 @@
                 <goals><goal>jar</goal></goals>
                 <configuration>
                   <classifier>javadoc</classifier>
+                  <!-- Some modules write their main jar into the launcher's directory, where this one must not be. -->
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <finalName>${project.artifactId}-${project.version}</finalName>
                   <classesDirectory>${project.build.directory}/javadoc</classesDirectory>
                   <skipIfEmpty>true</skipIfEmpty>
                   <archive><manifestEntries combine.self="override"/></archive>

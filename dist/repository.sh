@@ -9,7 +9,7 @@ repository() {
     case $artifact in *-s3 | *-schema | *-renamer | *-trials) continue ;; esac
     folder=$repository/dev/moldau/$artifact/$VERSION
     mkdir -p "$folder"
-    cp "$(dirname "$pom")/target/published.pom" "$folder/$artifact-$VERSION.pom"
+    with_publisher "$(dirname "$pom")/target/published.pom" > "$folder/$artifact-$VERSION.pom"
     for jar in "$(dirname "$pom")/target/$artifact-$VERSION"{,-sources,-javadoc}.jar; do
       [ ! -e "$jar" ] || cp "$jar" "$folder"
     done
@@ -18,6 +18,16 @@ repository() {
     for file in "$folder"/*; do sha1 "$file" > "$file.sha1"; done
   done
   made "$repository"
+}
+
+# Prints a POM with the values of the publisher's properties, because not all who read a repository resolve properties.
+with_publisher() { # POM
+  local each value edits=()
+  for each in name email site git; do
+    value=$(sed -n "s:.*<publisher.$each>\(.*\)</publisher.$each>.*:\1:p" pom.xml | sed 's/[&|\\]/\\&/g')
+    edits+=(-e "s|[$]{publisher.$each}|$value|")
+  done
+  sed "${edits[@]}" "$1"
 }
 
 sha1() {
