@@ -1,11 +1,13 @@
 package moldau.backup;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.client.Admin;
 import moldau.client.Unreachable;
-import moldau.wire.message.DescribeClusterResponse;
+import moldau.client.engine.admin.BulkConfigs;
 
 /// Decides whether a backup without a key may be written.
 ///
@@ -32,15 +34,16 @@ final class KeyRequirement {
 
     /// Fails an unencrypted backup if any broker requires encryption. No option of the command overrides this.
     void checkNotDemanded() {
-        List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
+        List<Integer> brokers = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+        var described = new BulkConfigs(admin.links()).describe(Admin.BROKER, brokers, List.of(REQUIRED)).await();
         int silent = 0;
-        for (DescribeClusterResponse.Broker each : brokers) {
+        for (int each : brokers) {
             try {
-                if (admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), List.of(REQUIRED)).stream()
+                if (described.get(each).stream()
                         .noneMatch(it -> it.value() != null && Boolean.parseBoolean(it.value().strip()))) {
                     continue;
                 }
-                throw BackupFailure.refused("the backup would not be encrypted, and broker " + each.brokerId() + " has "
+                throw BackupFailure.refused("the backup would not be encrypted, and broker " + each + " has "
                         + REQUIRED + "=true. " + NAME_KEY);
             } catch (Unreachable e) {
                 // A broker that has just failed must not stop a backup that the others can serve.
@@ -61,7 +64,7 @@ final class KeyRequirement {
                     "the last backup in " + store + " is encrypted, and this one would not be. " + REMEDY);
         }
         String exposed = !state.users().isEmpty() ? "the credentials of users"
-                : tierLeaders.stream().anyMatch(this::mayEncryptTier) ? "records that are encrypted in remote storage"
+                : mayEncryptTier(tierLeaders) ? "records that are encrypted in remote storage"
                 : null;
         if (exposed == null) return false;
         notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text.");
@@ -71,10 +74,14 @@ final class KeyRequirement {
     }
 
     /// A broker that has the setting and hides its value counts as one that encrypts.
-    private boolean mayEncryptTier(int broker) {
-        String id = Integer.toString(broker);
-        return admin.configs(Admin.BROKER, id, List.of(TIER_PREFIX)).stream()
-                .flatMap(prefix -> admin.configs(Admin.BROKER, id, List.of(prefix.value() + ENCRYPTS)).stream())
+    private boolean mayEncryptTier(Collection<Integer> brokers) {
+        var configs = new BulkConfigs(admin.links());
+        var byPrefix = new HashMap<String, List<Integer>>();
+        configs.describe(Admin.BROKER, brokers, List.of(TIER_PREFIX)).await().all().forEach((broker, found) ->
+                found.forEach(it -> byPrefix.computeIfAbsent(it.value(), _ -> new ArrayList<>()).add(broker)));
+        return byPrefix.entrySet().stream()
+                .map(each -> configs.describe(Admin.BROKER, each.getValue(), List.of(each.getKey() + ENCRYPTS)))
+                .flatMap(call -> call.await().all().values().stream()).flatMap(List::stream)
                 .anyMatch(each -> each.value() == null || Boolean.parseBoolean(each.value().strip()));
     }
 }
