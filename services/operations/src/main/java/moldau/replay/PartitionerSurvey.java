@@ -1,11 +1,13 @@
 package moldau.replay;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -63,28 +65,32 @@ final class PartitionerSurvey {
         Map<TopicPartition, Long> ends = reader.consumer().endOffsets(partitions);
         var writtenMs = new HashMap<Key, Long>();
         // The last partitions are the newest, so they have the fewest keys of an earlier partition count.
-        partitions.reversed().stream().filter(each -> starts.get(each) < ends.get(each)).limit(PARTITIONS_MAX)
-                .forEach(each -> writtenMs.putAll(lastKeys(each, starts.get(each), ends.get(each), partitions.size())));
+        var keyless = new ArrayList<>(partitions.reversed().stream().filter(each -> starts.get(each) < ends.get(each))
+                .limit(PARTITIONS_MAX).toList());
+        var unread = new HashMap<>(ends);
+        for (int depth : DEPTHS) {
+            var ranges = keyless.stream().map(each -> new RangeReader.Range(
+                    each, Math.max(starts.get(each), ends.get(each) - depth), unread.get(each))).toList();
+            Map<Integer, SequencedMap<Key, Long>> found = lastKeys(ranges, partitions.size());
+            found.values().forEach(writtenMs::putAll);
+            keyless.removeIf(each -> found.containsKey(each.partition()));
+            ranges.forEach(each -> unread.put(each.partition(), each.from()));
+        }
         return writtenMs.keySet().stream().sorted(Comparator.comparing(writtenMs::get, Comparator.reverseOrder()))
                 .limit(KEYS).toList();
     }
 
-    /// Returns the last keys of a partition with their timestamps.
-    private Map<Key, Long> lastKeys(TopicPartition partition, long start, long end, int count) {
-        var keys = new LinkedHashMap<Key, Long>();
-        long before = end;
-        for (int depth : DEPTHS) {
-            long from = Math.max(start, end - depth);
-            reader.read(partition, from, before, () -> false, record -> {
-                // librdkafka spreads empty keys at random.
-                if (record.key() == null || record.key().length == 0 || !ReplayMark.of(record).isEmpty()) return;
-                keys.putLast(new Key(Arrays.hashCode(record.key()), record.partition(),
-                        KeyPartitioner.explaining(record.key(), record.partition(), count)), record.timestampMs());
-                if (keys.size() > KEYS) keys.pollFirstEntry();
-            });
-            if (!keys.isEmpty()) break;
-            before = from;
-        }
-        return keys;
+    /// Returns the last keys in each partition's range, with their timestamps.
+    private Map<Integer, SequencedMap<Key, Long>> lastKeys(List<RangeReader.Range> ranges, int count) {
+        var found = new LinkedHashMap<Integer, SequencedMap<Key, Long>>();
+        reader.read(ranges, () -> false, record -> {
+            // librdkafka spreads empty keys at random.
+            if (record.key() == null || record.key().length == 0 || !ReplayMark.of(record).isEmpty()) return;
+            SequencedMap<Key, Long> keys = found.computeIfAbsent(record.partition(), _ -> new LinkedHashMap<>());
+            keys.putLast(new Key(Arrays.hashCode(record.key()), record.partition(),
+                    KeyPartitioner.explaining(record.key(), record.partition(), count)), record.timestampMs());
+            if (keys.size() > KEYS) keys.pollFirstEntry();
+        });
+        return found;
     }
 }

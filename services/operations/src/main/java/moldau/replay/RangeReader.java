@@ -1,6 +1,8 @@
 package moldau.replay;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -8,11 +10,13 @@ import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.net.ShortRanges;
 
 /// Reads ranges of offsets with a consumer that has no group.
 ///
 /// @param poll polls that consumer. The console's also charges the records to the node's memory.
-public record RangeReader(Consumer consumer, Poll poll) {
+/// @param readsAhead whether records may be kept beyond their poll
+public record RangeReader(Consumer consumer, Poll poll, boolean readsAhead) {
     /// The settings for the topic that is replayed.
     public static final Map<String, String> OF_SOURCE = settings("read_committed", 512 << 10);
     /// The settings for looking up single records, which an open transaction must not hide.
@@ -44,7 +48,41 @@ public record RangeReader(Consumer consumer, Poll poll) {
     public static RangeReader of(Consumer consumer) {
         return new RangeReader(consumer, (timeout, before, taker) -> {
             for (Received each : consumer.poll(timeout)) if (each.offset() < before) taker.take(each);
-        });
+        }, true);
+    }
+
+    /// The offsets of a partition from `from` on, and below `before`.
+    record Range(TopicPartition partition, long from, long before) {}
+
+    /// Hands over the records of one range after the other. Short ranges are fetched together.
+    void read(List<Range> ranges, BooleanSupplier isDone, Taker taker) {
+        var left = new ArrayDeque<>(ranges);
+        while (!left.isEmpty() && !isDone.getAsBoolean()) {
+            var ahead = new ShortRanges<Received>();
+            var taken = new ArrayList<Range>();
+            while (left.poll() instanceof Range next) {
+                taken.add(next);
+                if (!readsAhead || !ahead.add(next.partition, next.from, next.before)) break;
+            }
+            ahead.read(consumer, () -> consumer.poll(WAIT).stream().map(RangeReader::polled).toList());
+            for (Range each : taken) {
+                if (isDone.getAsBoolean()) return;
+                ShortRanges.Head<Received> head = ahead.take(each.partition, each.from);
+                long next = each.from;
+                for (Received record : head.read()) {
+                    // After a truncation, the consumer has begun again at the start of the log.
+                    if (record.offset() >= next) taker.take(record);
+                    next = Math.max(next, record.offset() + 1);
+                }
+                read(each.partition, head.next(), each.before, isDone, taker);
+            }
+        }
+    }
+
+    private static ShortRanges.Polled<Received> polled(Received it) {
+        int bytes = (it.key() == null ? 0 : it.key().length) + (it.value() == null ? 0 : it.value().length)
+                + it.headers().stream().mapToInt(each -> each.value() == null ? 0 : each.value().remaining()).sum();
+        return new ShortRanges.Polled<>(new TopicPartition(it.topic(), it.partition()), it.offset(), bytes, () -> it);
     }
 
     /// @param before must not lie beyond the partition's end

@@ -104,10 +104,12 @@ public final class Replay {
 
     private void select(Map<TopicPartition, Long> before, boolean takesPlainRecords, Runnable check) {
         selection = new ReplaySelection(request, routing, journal, memory, takesPlainRecords);
-        before.forEach((each, end) -> source.read(each, request.from().get(each), end, () -> false, record -> {
+        var ranges = before.keySet().stream()
+                .map(each -> new RangeReader.Range(each, request.from().get(each), before.get(each))).toList();
+        source.read(ranges, () -> false, record -> {
             check.run();
             selection.consider(record, check);
-        }));
+        });
     }
 
     private List<String> targets() {
@@ -162,8 +164,10 @@ public final class Replay {
         journal.storeSettledClaims(producer);
         journal.dateLoss(producer);
         if (plan.count() > 0) journal.createIfMissing();
-        selection.firsts.forEach((index, first) -> source.read(new TopicPartition(request.topic(), index), first,
-                selection.lasts.get(index) + 1, isStopped, this::sendIfChosen));
+        var ranges = new ArrayList<RangeReader.Range>();
+        selection.firsts.forEach((index, first) -> ranges.add(new RangeReader.Range(
+                new TopicPartition(request.topic(), index), first, selection.lasts.get(index) + 1)));
+        source.read(ranges, isStopped, this::sendIfChosen);
         sender.flush();
         var problems = new ArrayList<>(sender.tally.sentences(Kind.PROBLEM));
         long missed = plan.count() - sent() - sender.tally.count(ReplayTally.Remark.TOO_LARGE);

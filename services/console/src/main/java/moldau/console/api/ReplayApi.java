@@ -110,7 +110,7 @@ final class ReplayApi {
     private static RangeReader ranges(RecordReader reader, Function<Read, Received> content) {
         return new RangeReader(reader.consumer(), (timeout, before, taker) -> reader.poll(timeout, each -> {
             if (each.record().offset() < before) taker.take(content.apply(each));
-        }));
+        }), false);
     }
 
     private ReplayRequest request(String topic, JsonBody given, RecordSearch search) {

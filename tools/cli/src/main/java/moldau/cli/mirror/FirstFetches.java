@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -20,6 +22,7 @@ import moldau.wire.batch.Batch;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.Response;
 
 /// Reads partitions of one cluster in their order. The first fetch of a partition also asks for the next ones of its
 /// leader, so that round trips grow with the bytes, and not with the partitions. [StoredBatches] reads whatever that
@@ -51,6 +54,10 @@ final class FirstFetches {
                 unfetched.computeIfAbsent(each.leaderId(), _ -> new TreeSet<>()).add(partition);
             }
         });
+        // All leaders are asked before any response is awaited.
+        var asked = new TreeMap<Integer, CompletableFuture<Response>>();
+        unfetched.forEach((leader, its) -> asked.put(leader, fetch(leader, its.first())));
+        asked.forEach(this::keep);
     }
 
     /// As [StoredBatches#between(long, long)]. Only the first call for a partition, which must be for its start, uses
@@ -58,7 +65,7 @@ final class FirstFetches {
     Supplier<Batch> between(TopicPartition partition, long from, long end) {
         Integer leader = leaders.remove(partition);
         assert leader == null || starts.get(partition) == from : partition + " is read from " + from;
-        if (leader != null && unfetched.get(leader).contains(partition)) fetch(leader, partition);
+        if (leader != null && unfetched.get(leader).contains(partition)) keep(leader, fetch(leader, partition));
         FetchResponse.Partition first = fetched.remove(partition);
         if (first != null && first.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED) {
             return () -> {
@@ -70,7 +77,7 @@ final class FirstFetches {
                 : stored.between(from, end, first.records());
     }
 
-    private void fetch(int leader, TopicPartition first) {
+    private CompletableFuture<Response> fetch(int leader, TopicPartition first) {
         SortedSet<TopicPartition> left = unfetched.get(leader);
         // A broker fills the end of a response with any partition that fits, which would keep all of it in memory.
         fetched.keySet().stream().filter(each -> leaders.get(each) == leader).forEach(left::add);
@@ -83,7 +90,16 @@ final class FirstFetches {
                 (topic, rows) -> new FetchRequest.Topic(topic, Uuid.ZERO, rows)));
         Links links = cluster.links();
         try {
-            var response = (FetchResponse) links.await(links.ask(links.broker(leader), request, BY_NAME));
+            return links.ask(links.broker(leader), request, BY_NAME);
+        } catch (Refused | Unreachable e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void keep(int leader, CompletableFuture<Response> answer) {
+        SortedSet<TopicPartition> left = unfetched.get(leader);
+        try {
+            var response = (FetchResponse) cluster.links().await(answer);
             for (FetchResponse.Topic topic : response.responses()) {
                 for (FetchResponse.Partition row : topic.partitions()) {
                     var partition = new TopicPartition(topic.topic(), row.partitionIndex());

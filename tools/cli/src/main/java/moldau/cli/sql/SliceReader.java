@@ -9,6 +9,7 @@ import java.util.Queue;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.client.Consumer;
 import moldau.client.Refused;
+import moldau.client.net.ShortRanges;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 
@@ -31,7 +32,12 @@ final class SliceReader implements AutoCloseable {
     private final Queue<Batch> batches = new ArrayDeque<>();
     /// Holds the batches of one poll, because the consumer uses its own buffers again.
     private ByteBuffer copies = ByteBuffer.allocate(0);
+    /// The slices that this reader has taken and not begun, and what it has read of them.
+    private final Queue<Slice> taken = new ArrayDeque<>();
+    private ShortRanges<Batch> ahead;
     private Slice slice;
+    /// Whether the consumer has nothing to read for the current slice.
+    private boolean isReadAhead = true;
     private long deleted;
     private long textBytes;
 
@@ -71,8 +77,8 @@ final class SliceReader implements AutoCloseable {
         long deadlineNanos = 0;
         while (batches.isEmpty()) {
             // Markers, aborted records and compaction leave offsets without rows, so only the position shows the end.
-            long position = slice == null ? -1 : consumer.position(slice.partition());
-            if (slice == null || position >= slice.to()) {
+            long position = isReadAhead ? -1 : consumer.position(slice.partition());
+            if (isReadAhead || position >= slice.to()) {
                 if (!beginSlice()) return false;
                 reached = -1;
                 continue;
@@ -115,11 +121,40 @@ final class SliceReader implements AutoCloseable {
     }
 
     private boolean beginSlice() {
-        slice = slices.poll();
+        isReadAhead = true;
+        if (taken.isEmpty()) takeSlices();
+        slice = taken.poll();
         if (slice == null) return false;
+        ShortRanges.Head<Batch> head = ahead.take(slice.partition(), slice.from());
+        batches.addAll(head.read());
+        isReadAhead = head.next() >= slice.to();
+        if (isReadAhead) return true;
         consumer.assign(List.of(slice.partition()));
-        consumer.seek(slice.partition(), slice.from());
+        consumer.seek(slice.partition(), head.next());
         return true;
+    }
+
+    /// Takes one slice, or many short ones that are then fetched together.
+    private void takeSlices() {
+        ahead = new ShortRanges<>();
+        while (slices.poll() instanceof Slice next) {
+            taken.add(next);
+            if (!ahead.add(next.partition(), next.from(), next.to())) break;
+        }
+        ahead.read(consumer, () -> {
+            var polled = new ArrayList<ShortRanges.Polled<Batch>>();
+            copies.clear();
+            consumer.poll(POLL, (partition, it) -> {
+                var batch = (Batch) it;
+                polled.add(new ShortRanges.Polled<>(partition, batch.baseOffset(), batch.size(), () -> kept(batch)));
+            });
+            return polled;
+        });
+    }
+
+    private static Batch kept(Batch batch) {
+        var bytes = ByteBuffer.allocate(batch.size()).put(0, batch.buffer(), batch.position(), batch.size());
+        return new Batch().wrap(bytes);
     }
 
     long records() {
