@@ -31,10 +31,14 @@ class SliceReaderTest {
     private static final TopicPartition LOG = new TopicPartition("log", 0);
 
     private static SliceReader reader(ClusterClients cluster, long from, long to) {
+        return reader(cluster, List.of(new Slice(LOG, from, to)));
+    }
+
+    private static SliceReader reader(ClusterClients cluster, List<Slice> slices) {
         var fields = new FieldReader(new TopicColumns(), List.of(), null);
         return new SliceReader(new TopicSource(cluster, null, ReadAsOptions.NONE),
                 new RowMaker(List.of(), fields, new ScanBounds.Range(), new RecordDecoder(null), null),
-                new ArrayDeque<>(List.of(new Slice(LOG, from, to))));
+                new ArrayDeque<>(slices));
     }
 
     @Test
@@ -55,6 +59,17 @@ class SliceReaderTest {
                     for (int more; (more = reader.next().size()) > 0; ) rows += more;
                     assertEquals(List.of(each[1], each[2]), List.of(rows, reader.deleted()));
                 }
+            }
+            // Short slices are fetched together. One lacks its beginning, and one partition has two.
+            var other = new TopicPartition("other", 0);
+            cluster.admin().createTopic(new Admin.NewTopic(other.topic(), 1, (short) 1, Map.of()), false);
+            for (int i = 0; i < 10; i++) producer.send(Event.of(other.topic(), null, new byte[1]));
+            producer.flush();
+            var slices = List.of(new Slice(other, 1, 3), new Slice(LOG, 0, 10), new Slice(other, 7, 10));
+            try (SliceReader reader = reader(cluster, slices)) {
+                long rows = 0;
+                for (int more; (more = reader.next().size()) > 0; ) rows += more;
+                assertEquals(List.of(11L, 4L), List.of(rows, reader.deleted()));
             }
             try (SliceReader reader = reader(cluster, 15, 20)) {
                 assertTrue(assertThrows(Failure.class, reader::next).getMessage().contains("log-0 was truncated"));
