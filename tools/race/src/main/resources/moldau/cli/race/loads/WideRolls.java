@@ -25,7 +25,8 @@ final class WideRolls implements Load {
     private final int partitions;
     private final KafkaProducer<String, String> producer;
     private final KafkaProducer<String, String> prober;
-    private long timestampMs = System.currentTimeMillis() - 1_000 * SEGMENT_AGE.toMillis();
+    /// It leaps into the future, because Moldau takes past timestamps for a copy of old data, and rolls differently.
+    private long timestampMs = System.currentTimeMillis();
     private int segments = 1;
 
     WideRolls(LoadSetup setup) throws Exception {
@@ -34,8 +35,9 @@ final class WideRolls implements Load {
         wide = setup.name("wide");
         other = setup.topic("other", 1);
         try (Admin admin = Admin.create(setup.settings())) {
-            admin.createTopics(List.of(new NewTopic(wide, partitions, (short) 1)
-                    .configs(Map.of("retention.ms", "-1", "segment.ms", "" + SEGMENT_AGE.toMillis())))).all().get();
+            admin.createTopics(List.of(new NewTopic(wide, partitions, (short) 1).configs(Map.of("retention.ms", "-1",
+                    "segment.ms", "" + SEGMENT_AGE.toMillis(),
+                    "message.timestamp.after.max.ms", "" + Long.MAX_VALUE)))).all().get();
         }
         producer = setup.producer("batch.size", "1024");
         prober = setup.producer("linger.ms", "0");
@@ -58,6 +60,8 @@ final class WideRolls implements Load {
     }
 
     private Void writeUntilAllHaveRolled() throws Exception {
+        // The last round may have left empty segments, which have no age.
+        writeAll();
         timestampMs += SEGMENT_AGE.toMillis() + 1;
         segments++;
         writeForAWhile();
