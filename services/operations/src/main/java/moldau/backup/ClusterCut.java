@@ -13,6 +13,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.TopicRows;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.message.ListOffsetsRequest;
@@ -90,7 +91,7 @@ record ClusterCut(long wallMs, List<GroupOffsets> groups, Map<TopicPartition, Lo
 
     private static Request listOffsets(List<TopicPartition> partitions, long timestamp) {
         return ListOffsetsRequest.DEFAULT.withReplicaId(-1).withTimeoutMs(PAUSES_MS.getLast())
-                .withTopics(LeaderSnapshot.byTopic(partitions,
+                .withTopics(TopicRows.of(partitions,
                         each -> new ListOffsetsRequest.Partition(each.partition(), -1, timestamp),
                         ListOffsetsRequest.Topic::new));
     }

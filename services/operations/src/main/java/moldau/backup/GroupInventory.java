@@ -21,9 +21,12 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
 import moldau.client.net.Links;
 import moldau.client.net.Wait;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.OffsetFetchRequest;
@@ -33,8 +36,6 @@ import moldau.wire.message.Response;
 /// Reads how far a cluster's groups are: their committed offsets, and the state of share groups.
 final class GroupInventory {
     private static final String OFFSETS = "__consumer_offsets";
-    /// The last version of OffsetFetch that names topics.
-    private static final short BY_NAME = 9;
 
     private final Admin admin;
     private final Links links;
@@ -82,7 +83,7 @@ final class GroupInventory {
     private List<CompletableFuture<Response>> fetch(Endpoint broker, List<String> groups) {
         return Portions.of(groups).stream().map(some -> OffsetFetchRequest.DEFAULT.withGroups(some.stream()
                         .map(each -> OffsetFetchRequest.Group.DEFAULT.withGroupId(each).withTopics(null)).toList()))
-                .map(request -> links.ask(broker, request, BY_NAME)).toList();
+                .map(request -> links.ask(broker, request, BulkOffsets.BY_NAME_MAX)).toList();
     }
 
     private Map<Endpoint, List<ListGroupsResponse.Group>> list(Collection<Endpoint> brokers) {
@@ -115,16 +116,18 @@ final class GroupInventory {
     List<GroupOffsets> shares() {
         List<String> names = listGroups().stream().filter(GroupInventory::isShare).map(it -> it.groupId()).toList();
         if (names.isEmpty()) return List.of();
+        var states = new BulkShareOffsets(links).states(names).await();
         var cluster = LeaderSnapshot.ofCluster(links);
-        return Workers.map(admin, names, Workers.WAITING_THREADS, each -> share(each, cluster)).stream()
+        return names.stream().map(each -> share(each, states.get(each), cluster))
                 .filter(each -> !each.offsets().isEmpty()).toList();
     }
 
     /// A share group reads a partition that was added to its topic from the first record, but has no offset there until
     /// a member has seen it. Without one, the restored group would begin at the end.
-    private GroupOffsets share(String group, LeaderSnapshot cluster) {
+    private static GroupOffsets share(String group,
+            Map<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> states, LeaderSnapshot cluster) {
         var starts = new TreeMap<TopicPartition, Offset>();
-        admin.groups().shares().states(group).forEach((at, it) -> starts.put(at, new Offset(at.topic(), at.partition(),
+        states.forEach((at, it) -> starts.put(at, new Offset(at.topic(), at.partition(),
                 it.startOffset(), "", it.state() == null ? null : Base64.getEncoder().encodeToString(it.state()))));
         for (String name : starts.keySet().stream().map(TopicPartition::topic).distinct().toList()) {
             for (int i = 0; i < cluster.partitions(name).size(); i++) {

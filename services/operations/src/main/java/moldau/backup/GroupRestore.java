@@ -9,7 +9,9 @@ import java.util.stream.Collectors;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.wire.message.ListGroupsResponse;
 
 /// The offsets of a backup's groups in the topics of one restore, under the names that the topics get.
@@ -58,15 +60,17 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
         ClusterState wanted = backup.settingsOf(idle.stream().map(GroupOffsets::group).collect(Collectors.toSet()));
         var missing = new HashSet<String>();
         List<String> names = wanted.settings().stream().map(ClusterState.Settings::group).toList();
-        var described = new BulkAdmin(admin).configs(Admin.GROUP, names, null, (group, why) ->
-                notes.accept("The settings of group " + group + " are not restored: " + why.getMessage()));
+        var described = new BulkConfigs(admin.links()).describe(Admin.GROUP, names, null).await();
         for (ClusterState.Settings each : wanted.settings()) {
-            if (!described.containsKey(each.group())) continue;
-            var here = Inventory.own(described.get(each.group()), Inventory.OF_GROUP);
-            if (here.isEmpty()) {
-                missing.add(each.group());
-            } else if (!here.equals(each.configs())) {
-                notes.accept("Group " + each.group() + " keeps its settings. The backup has " + each.configs());
+            try {
+                var here = Inventory.own(described.get(each.group()), Inventory.OF_GROUP);
+                if (here.isEmpty()) {
+                    missing.add(each.group());
+                } else if (!here.equals(each.configs())) {
+                    notes.accept("Group " + each.group() + " keeps its settings. The backup has " + each.configs());
+                }
+            } catch (Refused e) {
+                notes.accept("The settings of group " + each.group() + " are not restored: " + e.getMessage());
             }
         }
         return StateChanges.between(ClusterState.EMPTY, wanted.settingsOf(missing));

@@ -16,6 +16,7 @@ import moldau.backup.ClusterState.Settings;
 import moldau.backup.ClusterState.User;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.inventory.CarriedSettings;
@@ -139,7 +140,8 @@ public final class Inventory {
     }
 
     private List<Settings> groupSettings() {
-        return new BulkAdmin(admin).configs(Admin.GROUP, admin.configured(Admin.GROUP), null).entrySet().stream()
+        var described = new BulkConfigs(links).describe(Admin.GROUP, admin.configured(Admin.GROUP), null).await();
+        return described.all().entrySet().stream()
                 .map(each -> new Settings(each.getKey(), own(each.getValue(), OF_GROUP))).toList();
     }
 

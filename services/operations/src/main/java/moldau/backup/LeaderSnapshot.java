@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import moldau.base.Endpoint;
@@ -83,13 +82,5 @@ final class LeaderSnapshot {
                 if (e.isInterruption()) throw e;
             }
         }
-    }
-
-    /// Makes a request's rows for topics from those for partitions.
-    static <P, T> List<T> byTopic(Collection<TopicPartition> partitions, Function<TopicPartition, P> partition,
-            BiFunction<String, List<P>, T> topic) {
-        var rows = new TreeMap<String, List<P>>();
-        partitions.forEach(it -> rows.computeIfAbsent(it.topic(), _ -> new ArrayList<>()).add(partition.apply(it)));
-        return rows.entrySet().stream().map(each -> topic.apply(each.getKey(), each.getValue())).toList();
     }
 }

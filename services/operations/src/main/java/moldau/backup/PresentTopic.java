@@ -4,11 +4,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkTopics;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.inventory.TopicState;
@@ -22,12 +24,24 @@ import moldau.wire.mirror.TopicMirror;
 record PresentTopic(Uuid id, List<TopicPartition> partitions, String mirror, String mark) {
     /// Returns those of the topics that exist.
     ///
-    /// @param refusals gets each topic whose settings cannot be read, and which therefore has no mirror and no mark
-    static Map<String, PresentTopic> find(Admin admin, Collection<String> names, Consumer<Refused> refusals) {
-        var bulk = new BulkAdmin(admin);
-        Map<String, MetadataResponse.Topic> topics = bulk.topics(names);
-        var configs = bulk.configs(Admin.TOPIC, topics.keySet(), List.of(TopicMirror.NAME, Restore.MARK),
-                (_, why) -> refusals.accept(why));
+    /// @throws Refused if the settings of a topic cannot be read
+    static Map<String, PresentTopic> find(Admin admin, Collection<String> names) {
+        return find(admin, names, true);
+    }
+
+    /// As [#find], but a topic whose settings the user may not read has no mirror and no mark.
+    static Map<String, PresentTopic> findAsPermitted(Admin admin, Collection<String> names) {
+        return find(admin, names, false);
+    }
+
+    private static Map<String, PresentTopic> find(Admin admin, Collection<String> names, boolean needsSettings) {
+        Map<String, MetadataResponse.Topic> topics = new BulkTopics(admin.links()).metadata(names).map((name, it) -> {
+            Refused.check(it.errorCode(), "topic " + name, null);
+            return it;
+        }).await().allExcept(Errors.UNKNOWN_TOPIC_OR_PARTITION);
+        var described = new BulkConfigs(admin.links())
+                .describe(Admin.TOPIC, topics.keySet(), List.of(TopicMirror.NAME, Restore.MARK)).await();
+        var configs = needsSettings ? described.all() : described.accepted();
         var found = new TreeMap<String, PresentTopic>();
         topics.forEach((name, topic) -> {
             Map<String, String> state = CarriedSettings.values(
@@ -38,12 +52,5 @@ record PresentTopic(Uuid id, List<TopicPartition> partitions, String mirror, Str
                     state.get(TopicMirror.NAME), state.get(Restore.MARK)));
         });
         return found;
-    }
-
-    /// @throws Refused if the settings of a topic cannot be read
-    static Map<String, PresentTopic> find(Admin admin, Collection<String> names) {
-        return find(admin, names, why -> {
-            throw why;
-        });
     }
 }

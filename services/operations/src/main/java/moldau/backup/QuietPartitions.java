@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.TopicRows;
 import moldau.client.net.Links;
 import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
@@ -76,14 +77,14 @@ final class QuietPartitions {
         var ids = new HashMap<String, Uuid>();
         partitions.forEach(each -> ids.put(each.topic(), needs.get(each).topicId));
         return FetchRequest.DEFAULT.withMaxWaitMs(0).withMaxBytes(bytesMax).withWantsLogState(true)
-                .withTopics(LeaderSnapshot.byTopic(partitions,
+                .withTopics(TopicRows.of(partitions,
                         each -> FetchRequest.Partition.DEFAULT.withPartition(each.partition())
                                 .withFetchOffset(needs.get(each).from).withPartitionMaxBytes(PARTITION_BYTES),
                         (topic, rows) -> new FetchRequest.Topic(topic, ids.get(topic), rows)));
     }
 
     private Request epochs(List<TopicPartition> partitions) {
-        return OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(LeaderSnapshot.byTopic(partitions,
+        return OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(TopicRows.of(partitions,
                 each -> new OffsetForLeaderEpochRequest.Partition(each.partition(), -1, needs.get(each).lastEpoch),
                 OffsetForLeaderEpochRequest.Topic::new));
     }

@@ -19,6 +19,7 @@ import moldau.backup.RecordRestore.Job;
 import moldau.base.Printable;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.client.net.StoredBatches;
 import moldau.registry.store.ReservedIds;
 import moldau.wire.Uuid;
@@ -40,7 +41,7 @@ public final class Restore {
     private static final String UNCHECKED = "unchecked:";
 
     private final Admin admin;
-    private final BulkAdmin bulk;
+    private final TopicOrders orders;
     private final RecordRestore records;
     private final BackupStore store;
     private final RestorePlan plan;
@@ -77,7 +78,7 @@ public final class Restore {
     /// @param notes gets a sentence for each thing that the operator should know
     public Restore(Admin admin, BackupStore store, RestorePlan plan, Options options, Consumer<String> notes) {
         this.admin = admin;
-        this.bulk = new BulkAdmin(admin);
+        this.orders = new TopicOrders(admin.links());
         this.records = new RecordRestore(admin, store, plan);
         this.store = store;
         this.plan = plan;
@@ -158,7 +159,8 @@ public final class Restore {
     }
 
     private int checkBrokers() {
-        var brokers = bulk.brokerConfigs(List.of(BACKUP_TO));
+        List<Integer> ids = admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
+        var brokers = new BulkConfigs(admin.links()).describe(Admin.BROKER, ids, List.of(BACKUP_TO)).await().all();
         brokers.forEach((id, known) -> {
             if (!known.isEmpty()) return;
             throw BackupFailure.refused("broker " + id + " runs Apache Kafka or an older release of"
@@ -182,8 +184,8 @@ public final class Restore {
         }
         Map<TopicPartition, Long> ends = admin.offsets(comparable, Admin.LATEST);
         for (Topic each : plan.topics()) consider(each, present.get(nameOf(each)), ends, brokers);
-        bulk.create(newTopics(), true);
-        bulk.alterTopics(byName(existing(), Admin.NewTopic::configs), true);
+        orders.create(newTopics(), true);
+        orders.alter(byName(existing(), Admin.NewTopic::configs), true);
     }
 
     /// @param present null if the cluster has no topic of that name
@@ -368,10 +370,10 @@ public final class Restore {
     private List<Job> prepare() {
         assert damaged != null : "a topic is changed before the backup is verified";
         List<Target> empty = targets.stream().filter(each -> each.found == Found.EMPTY_TOPIC).toList();
-        bulk.alterTopics(byName(empty, each -> Map.of(MARK, uncheckedMark(each))), false);
+        orders.alter(byName(empty, each -> Map.of(MARK, uncheckedMark(each))), false);
         var ids = new HashMap<String, Uuid>();
         Map<String, Map<String, String>> wanted = byName(existing(), Admin.NewTopic::configs);
-        bulk.topics(wanted.keySet()).forEach((name, topic) -> ids.put(name, topic.topicId()));
+        PresentTopic.find(admin, wanted.keySet()).forEach((name, topic) -> ids.put(name, topic.id()));
         for (String each : wanted.keySet()) if (!ids.containsKey(each)) throw RecordRestore.deleted(each);
         List<TopicPartition> used = records.withRecords(jobs(empty, ids));
         if (!used.isEmpty()) {
@@ -379,8 +381,8 @@ public final class Restore {
             throw BackupFailure.refused("a producer wrote to topic " + used.getFirst().topic() + " as the restore"
                     + " began. Stop the producer and delete the topic, or restore under another name with --as");
         }
-        bulk.alterTopics(wanted, false);
-        ids.putAll(bulk.create(newTopics(), false));
+        orders.alter(wanted, false);
+        ids.putAll(orders.create(newTopics(), false));
         return jobs(targets, ids);
     }
 
@@ -397,7 +399,7 @@ public final class Restore {
     }
 
     private void unmark(List<Target> some) {
-        bulk.alterTopics(byName(some, _ -> Collections.singletonMap(MARK, null)), false);
+        orders.alter(byName(some, _ -> Collections.singletonMap(MARK, null)), false);
     }
 
     /// Sets the old brokers' defaults on the topics where this cluster's differ. Otherwise this cluster could refuse,
@@ -406,7 +408,7 @@ public final class Restore {
     /// @return all settings that each topic has then
     private Map<String, Map<String, String>> keepInherited() {
         List<String> names = targets.stream().map(each -> each.wanted.name()).toList();
-        var described = new TopicArrival(admin.links()).call(() -> bulk.configs(Admin.TOPIC, names, null));
+        var described = orders.describe(names);
         var changes = new TreeMap<String, Map<String, String>>();
         var inEffect = new HashMap<String, Map<String, String>>();
         for (Target each : targets) {
@@ -418,7 +420,7 @@ public final class Restore {
             inEffect.get(name).putAll(each.wanted.configs());
             inEffect.get(name).putAll(kept);
         }
-        bulk.alterTopics(changes, false);
+        orders.alter(changes, false);
         changes.forEach((name, kept) -> notes.accept("Topic " + name + " gets the settings " + kept
                 + ", because this cluster has other defaults than the one that was backed up."));
         return inEffect;

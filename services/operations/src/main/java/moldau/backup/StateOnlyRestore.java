@@ -64,7 +64,7 @@ public final class StateOnlyRestore {
         Set<String> read = offsets.idle().stream().flatMap(it -> it.offsets().stream()).map(Offset::topic)
                 .collect(Collectors.toCollection(TreeSet::new));
         // Setting offsets takes no permission to read a topic's settings.
-        Map<String, PresentTopic> present = PresentTopic.find(admin, read, _ -> {});
+        Map<String, PresentTopic> present = PresentTopic.findAsPermitted(admin, read);
         for (Topic each : plan.topics()) {
             String name = names.get(each.name());
             if (read.contains(name)) checkTopic(name, present.get(name), each, notes);

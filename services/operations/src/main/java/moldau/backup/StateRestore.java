@@ -2,14 +2,12 @@ package moldau.backup;
 
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.GroupOffsets;
@@ -20,14 +18,18 @@ import moldau.backup.ClusterState.User;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.consumer.OffsetAndMetadata;
+import moldau.client.engine.admin.BulkCall;
+import moldau.client.engine.admin.BulkConfigs;
+import moldau.client.engine.admin.BulkOffsets;
+import moldau.client.engine.admin.BulkShareOffsets;
+import moldau.client.engine.admin.BulkUsers;
+import moldau.client.engine.admin.KeyedResults;
+import moldau.client.net.Wait;
 import moldau.wire.Errors;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
-import moldau.wire.message.AlterUserScramCredentialsResponse;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
 
@@ -37,7 +39,7 @@ final class StateRestore {
     private static final int ACLS_PER_REQUEST = 5_000;
 
     private final Admin admin;
-    private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> failures = new ArrayList<>();
 
     StateRestore(Admin admin) {
         this.admin = admin;
@@ -51,18 +53,39 @@ final class StateRestore {
     /// @param ends where each restored partition ends. A consumer that began beyond the end would reset its offset.
     /// @return how many groups got offsets
     int groups(List<GroupOffsets> groups, Map<TopicPartition, Long> ends) {
-        List<GroupOffsets> wanted = groups.stream().filter(each -> !within(each, ends).isEmpty()).toList();
-        var commits = new HashMap<String, Map<TopicPartition, Offset>>();
-        wanted.stream().filter(each -> !each.isShare()).forEach(each -> commits.put(each.group(), within(each, ends)));
-        Set<String> done = BulkCommits.commit(admin.links(), commits);
-        var arrival = new TopicArrival(admin.links());
-        List<GroupOffsets> others = wanted.stream().filter(each -> !done.contains(each.group())).toList();
-        List<Boolean> areWritten = Workers.map(admin, others, Workers.WAITING_THREADS, group -> {
-            Map<TopicPartition, Offset> offsets = within(group, ends);
-            Runnable write = group.isShare() ? () -> share(group.group(), offsets, ends) : () -> commit(group, offsets);
-            return attempt("The offsets of group " + group.group(), () -> arrival.run(write));
+        var commits = new TreeMap<String, Map<TopicPartition, Offset>>();
+        var shares = new TreeMap<String, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition>>();
+        for (GroupOffsets each : groups) {
+            Map<TopicPartition, Offset> offsets = within(each, ends);
+            if (offsets.isEmpty()) continue;
+            if (each.isShare()) shares.put(each.group(), shareRows(offsets, ends));
+            else commits.put(each.group(), offsets);
+        }
+        write(commits, some -> new BulkOffsets(admin.links()).commit(some, Offset::offset, Offset::metadata));
+        write(shares, some -> new BulkShareOffsets(admin.links()).alterStates(some).checkedBy((_, refusals) -> {
+            if (!refusals.isEmpty()) throw refusals.firstEntry().getValue();
+        }));
+        checkStates(shares);
+        return commits.size() + shares.size();
+    }
+
+    /// Writes the offsets of groups, and waits for coordinators that have not heard of a new topic yet.
+    ///
+    /// @param groups loses those that are refused
+    private <V> void write(Map<String, V> groups, Function<Map<String, V>, BulkCall<String, Void>> call) {
+        var left = new TreeMap<>(groups);
+        var refusals = new TreeMap<String, Refused>();
+        Wait.on(admin.links()).upTo(admin.links().timeoutMs()).until(() -> {
+            KeyedResults<String, Void> results = call.apply(left).await();
+            left.keySet().removeIf(group -> {
+                Refused why = refusals.compute(group, (_, _) -> refusal(() -> results.get(group)));
+                return why == null || why.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION;
+            });
+            return left.isEmpty();
         });
-        return done.size() + Collections.frequency(areWritten, true);
+        refusals.forEach((group, why) -> failed("The offsets of group " + group,
+                why.code() == Errors.UNKNOWN_MEMBER_ID ? "the group has active members" : why.getMessage()));
+        groups.keySet().removeAll(refusals.keySet());
     }
 
     private static Map<TopicPartition, Offset> within(GroupOffsets group, Map<TopicPartition, Long> ends) {
@@ -76,27 +99,28 @@ final class StateRestore {
         return offsets;
     }
 
-    private void share(String group, Map<TopicPartition, Offset> starts, Map<TopicPartition, Long> ends) {
+    private static Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition> shareRows(
+            Map<TopicPartition, Offset> starts, Map<TopicPartition, Long> ends) {
         var rows = new TreeMap<TopicPartition, AlterShareGroupOffsetsRequest.Partition>();
         starts.forEach((at, it) -> rows.put(at, new AlterShareGroupOffsetsRequest.Partition(at.partition(), it.offset(),
                 Base64.getDecoder().decode(Objects.toString(it.state(), "")), ends.get(at))));
-        for (Refused each : admin.groups().shares().alterStates(group, rows).values()) if (each != null) throw each;
-        rows.values().removeIf(each -> each.state().length == 0);
-        if (rows.isEmpty()) return;
-        // Read the state back: a coordinator of an older release stores the start offsets, and silently ignores the
-        // delivery state.
-        admin.groups().shares().states(group).forEach((at, now) -> {
-            if (!rows.containsKey(at) || now.state() != null) return;
-            failures.add("Group " + group + " will get finished records of " + at + " again, because a broker runs an"
-                    + " older release. Upgrade it, and restore with --only offsets");
-        });
+        return rows;
     }
 
-    private void commit(GroupOffsets group, Map<TopicPartition, Offset> wanted) {
-        var offsets = new TreeMap<TopicPartition, OffsetAndMetadata>();
-        wanted.forEach((at, it) -> offsets.put(at, new OffsetAndMetadata(it.offset(), it.metadata())));
-        admin.groups().commitOffsets(group.group(), offsets).forEach((partition, error) -> Refused.check(error,
-                "partition " + partition, error == Errors.UNKNOWN_MEMBER_ID ? "the group has active members" : null));
+    /// Reads the states back: a coordinator of an older release stores the start offsets, and silently ignores the
+    /// delivery state.
+    private void checkStates(Map<String, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition>> written) {
+        List<String> groups = written.keySet().stream()
+                .filter(each -> written.get(each).values().stream().anyMatch(it -> it.state().length > 0)).toList();
+        var states = new BulkShareOffsets(admin.links()).states(groups).await();
+        for (String group : groups) {
+            attempt("The offsets of group " + group, () -> states.get(group).forEach((at, now) -> {
+                var row = written.get(group).get(at);
+                if (row == null || row.state().length == 0 || now.state() != null) return;
+                failures.add("Group " + group + " will get finished records of " + at + " again, because a broker"
+                        + " runs an older release. Upgrade it, and restore with --only offsets");
+            }));
+        }
     }
 
     /// Restores settings. This precedes the records, because the brokers' defaults may determine their retention.
@@ -113,8 +137,8 @@ final class StateRestore {
         return switch (kind) {
             case BROKER_DEFAULTS -> () -> settings(Admin.BROKER, state, "The default settings of brokers");
             case GROUP_SETTINGS -> () -> settings(Admin.GROUP, state, "The settings of group ");
-            case USERS -> () -> attempt("The credentials of users", () -> users(state.users()));
-            case QUOTAS -> () -> attempt("The quotas", () -> Portions.of(state.quotas()).forEach(this::quotas));
+            case USERS -> () -> users(state.users());
+            case QUOTAS -> () -> quotas(state.quotas());
             case ACLS -> () -> attempt("The ACLs", () -> acls(state.acls()));
             // The first three are restored topic by topic, and a backup has none of the others.
             case TOPICS, SCHEMAS, GROUPS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, DELEGATION_TOKENS, DELETED_TOPICS,
@@ -124,24 +148,24 @@ final class StateRestore {
 
     /// @param what precedes the resource's name in a failure
     private void settings(byte type, StateChanges state, String what) {
-        var wanted = new TreeMap<String, Map<String, String>>();
+        var wanted = new TreeMap<String, List<Admin.ConfigOp>>();
         for (Settings each : state.settings()) {
             boolean isOfType = type == (each.group() == null ? Admin.BROKER : Admin.GROUP);
-            if (isOfType) wanted.put(Objects.toString(each.group(), ""), each.configs());
+            if (isOfType) wanted.put(Objects.toString(each.group(), ""), TopicOrders.changes(each.configs()));
         }
-        new BulkAdmin(admin).alter(type, wanted, false, (name, why) -> failed(what + name, why));
+        var results = new BulkConfigs(admin.links()).alter(type, wanted, false).await();
+        wanted.keySet().forEach(name -> attempt(what + name, () -> results.get(name)));
     }
 
     /// A request may name a user only once, so each mechanism has its own.
     private void users(List<User> users) {
-        var alike = users.stream().collect(Collectors.groupingBy(User::mechanism, TreeMap::new, Collectors.toList()));
-        for (List<User> some : alike.values().stream().flatMap(each -> Portions.of(each).stream()).toList()) {
-            var request = AlterUserScramCredentialsRequest.DEFAULT
-                    .withUpsertions(some.stream().map(StateRestore::upsertion).toList());
-            for (var each : admin.links().askAny(request, AlterUserScramCredentialsResponse.class).results()) {
-                attempt("The credentials of user " + each.user(),
-                        () -> Refused.check(each.errorCode(), "user " + each.user(), each.errorMessage()));
-            }
+        var byMechanism = new TreeMap<Integer, Map<String, User>>();
+        users.forEach(it -> byMechanism.computeIfAbsent(it.mechanism(), _ -> new TreeMap<>()).put(it.name(), it));
+        for (Map<String, User> some : byMechanism.values()) {
+            var call = new BulkUsers(admin.links()).alterCredentials(some.keySet(), name ->
+                    AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(upsertion(some.get(name)))));
+            KeyedResults<String, Void> results = call.await();
+            some.keySet().forEach(name -> attempt("The credentials of user " + name, () -> results.get(name)));
         }
     }
 
@@ -154,12 +178,11 @@ final class StateRestore {
     }
 
     private void quotas(List<Quota> quotas) {
-        var request = new AlterClientQuotasRequest(quotas.stream().map(StateRestore::entry).toList(), false);
-        for (var each : admin.links().askAny(request, AlterClientQuotasResponse.class).entries()) {
-            var entity = new TreeMap<String, String>();
-            each.entity().forEach(it -> entity.put(it.entityType(), it.entityName()));
-            attempt("The quota of " + entity, () -> Refused.check(each.errorCode(), "quota", each.errorMessage()));
-        }
+        var entries = new LinkedHashMap<Quota, AlterClientQuotasRequest.Entry>();
+        quotas.forEach(each -> entries.put(each, entry(each)));
+        var results = new BulkUsers(admin.links()).alterQuotas(entries, false)
+                .checkedBy((_, row) -> Refused.check(row.errorCode(), "quota", row.errorMessage())).await();
+        quotas.forEach(each -> attempt("The quota of " + each.entity(), () -> results.get(each)));
     }
 
     private static AlterClientQuotasRequest.Entry entry(Quota quota) {
@@ -181,17 +204,21 @@ final class StateRestore {
         }
     }
 
-    private boolean attempt(String what, Runnable step) {
+    private void attempt(String what, Runnable step) {
+        if (refusal(step) instanceof Refused why) failed(what, why.getMessage());
+    }
+
+    /// @return null if the step succeeds
+    private static Refused refusal(Runnable step) {
         try {
             step.run();
-            return true;
+            return null;
         } catch (Refused e) {
-            failed(what, e);
-            return false;
+            return e;
         }
     }
 
-    private void failed(String what, Refused why) {
-        failures.add(what + " could not be restored: " + why.getMessage());
+    private void failed(String what, String why) {
+        failures.add(what + " could not be restored: " + why);
     }
 }

@@ -14,12 +14,14 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
+import moldau.client.engine.admin.BulkConfigs;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
+import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// Names what a cluster has of the [StateKind]s that a backup or a mirror does not copy.
@@ -117,7 +119,10 @@ public final class UncopiedState {
 
     /// Returns all settings of each broker, by its id.
     public Map<Integer, List<Config>> brokers() {
-        if (brokers == null) brokers = new BulkAdmin(admin).brokerConfigs(null);
+        if (brokers != null) return brokers;
+        List<Integer> ids = admin.links().metadata(List.of(), false).brokers().stream()
+                .map(MetadataResponse.Broker::nodeId).sorted().toList();
+        brokers = new BulkConfigs(admin.links()).describe(Admin.BROKER, ids, null).await().all();
         return brokers;
     }
 }

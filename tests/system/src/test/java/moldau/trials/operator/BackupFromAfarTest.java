@@ -90,6 +90,11 @@ class BackupFromAfarTest {
         for (int i = 0; i < topics; i += 2) create(east, "topic" + i);
         trips.put("restore", trips(east, "restore", LOCATION));
         trips.put("only offsets", trips(east, "restore", LOCATION, "--only", "offsets"));
+        for (int i = 0; i < topics; i++) {
+            var start = east.admin.groups().shares().states("queue" + i).get(new TopicPartition("topic" + i, 0));
+            assertEquals(1, start.startOffset());
+            for (OperatedSite each : at.sites) each.admin.groups().delete("queue" + i);
+        }
         assertEquals(SiteReader.read(west.admin).facts(), SiteReader.read(east.admin).facts());
         return trips;
     }
@@ -111,6 +116,7 @@ class BackupFromAfarTest {
             west.admin.alterConfigs(Admin.GROUP, "group" + i,
                     List.of(new Admin.ConfigOp("consumer.session.timeout.ms", Admin.ConfigOp.SET, "50000")));
             west.admin.users().set("user" + i, ScramMechanism.SHA_256, 4096, new Secret("secret"));
+            west.admin.groups().shares().alterOffsets("queue" + i, Map.of(new TopicPartition("topic" + i, 0), 1L));
             everyday.addQuota(west);
         }
         var operator = at.universe.host("operator");

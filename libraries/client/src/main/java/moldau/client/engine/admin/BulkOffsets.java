@@ -77,8 +77,15 @@ public final class BulkOffsets {
 
     /// Resets the offsets of groups that have no members. A group fails with the first error of its partitions.
     public BulkCall<String, Void> commit(Map<String, ? extends Map<TopicPartition, Long>> offsets) {
+        return commit(offsets, offset -> offset, _ -> "");
+    }
+
+    /// As [#commit(Map)], for offsets that have metadata.
+    public <O> BulkCall<String, Void> commit(Map<String, ? extends Map<TopicPartition, O>> offsets,
+            Function<O, Long> offsetOf, Function<O, String> metadataOf) {
+        Function<String, OffsetCommitRequest> request = it -> commitRequest(it, offsets.get(it), offsetOf, metadataOf);
         return BulkGroups.call(links, offsets.keySet(), to -> to.forEachKey(group ->
-                to.ask(commitRequest(group, offsets.get(group)), BY_NAME_MAX, OffsetCommitResponse.class)))
+                to.ask(request.apply(group), BY_NAME_MAX, OffsetCommitResponse.class)))
                 .checkedBy((_, answer) -> {
                     for (var topic : answer.topics()) {
                         for (var row : topic.partitions()) {
@@ -88,10 +95,12 @@ public final class BulkOffsets {
                 });
     }
 
-    private static OffsetCommitRequest commitRequest(String group, Map<TopicPartition, Long> offsets) {
+    private static <O> OffsetCommitRequest commitRequest(
+            String group, Map<TopicPartition, O> offsets, Function<O, Long> offsetOf, Function<O, String> metadataOf) {
         return OffsetCommitRequest.DEFAULT.withGroupId(group).withTopics(TopicRows.of(offsets.keySet(),
                 each -> OffsetCommitRequest.Partition.DEFAULT.withPartitionIndex(each.partition())
-                        .withCommittedOffset(offsets.get(each)).withCommittedMetadata(""),
+                        .withCommittedOffset(offsetOf.apply(offsets.get(each)))
+                        .withCommittedMetadata(metadataOf.apply(offsets.get(each))),
                 (topic, rows) -> OffsetCommitRequest.Topic.DEFAULT.withName(topic).withPartitions(rows)));
     }
 }
