@@ -38,7 +38,7 @@ groups:
         labels: {severity: critical}
         annotations: {summary: "The disk of {{ $labels.subject }} is full, or will be soon."}
       - alert: GroupAboutToLoseRecords
-        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="retention-overtakes"})
+        expr: max by (job, cluster, namespace, service, subject) (last_over_time(moldau_warning{rule="retention-overtakes"}[5m]))
         for: 0m
         labels: {severity: critical}
         annotations: {summary: "Retention will delete records that group {{ $labels.subject }} has not consumed."}
@@ -138,12 +138,12 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "Mirror {{ $labels.subject }} does not keep up with its source."}
       - alert: GroupFallsBehind
-        expr: max by (job, cluster, namespace, service, subject) (moldau_warning{rule="group-falls-behind"})
+        expr: max by (job, cluster, namespace, service, subject) (last_over_time(moldau_warning{rule="group-falls-behind"}[5m]))
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "The consumer lag of group {{ $labels.subject }} is growing."}
       - alert: GroupBehind
-        expr: max by (job, cluster, namespace, service, consumergroup) (kafka_consumergroup_lag_seconds) > 300
+        expr: max by (job, cluster, namespace, service, consumergroup) (kafka_consumergroup_lag_seconds) > 300 or (max by (job, cluster, namespace, service, consumergroup) (ALERTS{alertname="GroupBehind",alertstate="firing"}) and (max by (job, cluster, namespace, service, consumergroup) (moldau_lag_incomplete{unit="seconds"}) > 0 or (max by (job, cluster, namespace, service, consumergroup) (last_over_time(kafka_consumergroup_members[5m])) unless max by (job, cluster, namespace, service, consumergroup) (kafka_consumergroup_members))))
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."}

@@ -24,27 +24,28 @@ public final class GroupSurvey {
 
     /// One group's lag and progress. Each figure is -1 if it is not known.
     ///
-    /// @param lag in records. For a group that is over a minute behind, it may leave out unknown partitions.
+    /// @param lag in records, of all partitions
+    /// @param knownLag the same without the unknown partitions, which must not hide that the others fall behind
     /// @param readPerSecond how fast the committed offsets have advanced since the previous poll
     /// @param behindMs the age of the oldest unread record. Above a minute, it may leave out partitions whose records
     ///     could not be read.
     /// @param leftMs how long until retention may delete that record; -1 also if it never does
-    public record GroupStats(
-            String group, boolean hasMembers, long lag, double readPerSecond, long behindMs, long leftMs) {
+    public record GroupStats(String group, boolean hasMembers, long lag, long knownLag, double readPerSecond,
+            long behindMs, long leftMs) {
 
-        /// A partition whose lag is unknown does not hide that the group is far behind in another.
         public static GroupStats of(String group, boolean hasMembers, LagTotal total, double readPerSecond) {
-            long lag = total.behindMs() < 0 ? total.records() : total.knownRecords();
-            return new GroupStats(group, hasMembers, lag, readPerSecond, total.behindMs(), total.leftMs());
+            return new GroupStats(group, hasMembers, total.records(), total.knownRecords(), readPerSecond,
+                    total.behindMs(), total.leftMs());
         }
 
         static GroupStats of(DescribeClusterResponse.GroupLag it) {
-            return new GroupStats(
-                    it.groupId(), it.hasMembers(), it.lag(), it.readPerSecond(), it.behindMs(), it.leftMs());
+            return new GroupStats(it.groupId(), it.hasMembers(), it.lag(), Math.max(it.lag(), it.knownLag()),
+                    it.readPerSecond(), it.behindMs(), it.leftMs());
         }
 
         public DescribeClusterResponse.GroupLag row() {
-            return new DescribeClusterResponse.GroupLag(group, hasMembers, lag, readPerSecond, behindMs, leftMs);
+            return new DescribeClusterResponse.GroupLag(group, hasMembers, lag, readPerSecond, behindMs, leftMs,
+                    lag < 0 ? knownLag : UNKNOWN);
         }
     }
 

@@ -123,8 +123,9 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
                 .allMatch(each -> each.needsRecordTime() && !writtenAt.isUnreadable(each.partition()));
         long behindMs = isHidden ? TimeAxis.UNKNOWN : isSample ? total.knownBehindMs() : total.behindMs();
         trend[TimeAxis.COUNT - 1] = behindMs;
+        boolean mayBeMore = isHidden || LagScope.isHidden(group.protocolType(), group.groupState());
         return new Row(group.groupId(), group.groupType(), group.groupState(),
                 lags.stream().map(each -> each.partition().topic()).distinct().toList(),
-                isHidden ? TimeAxis.UNKNOWN : total.records(), behindMs, total.leftMs(), trend);
+                mayBeMore ? TimeAxis.UNKNOWN : total.records(), behindMs, total.leftMs(), trend);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import moldau.client.Admin;
+import moldau.client.GroupDescription;
 import moldau.client.GroupDescription.Member;
 import moldau.client.TopicPartition;
 
@@ -16,7 +17,18 @@ import moldau.client.TopicPartition;
 /// subscribes to, whether or not it is assigned. Consumers that assign partitions themselves are no members, so their
 /// group answers only for what it has committed.
 public final class LagScope {
+    private static final Set<String> REBALANCING = Set.of("PreparingRebalance", "CompletingRebalance");
+
     private LagScope() {}
+
+    /// A classic group shows no subscriptions while it rebalances, so it may lag in more partitions than are known.
+    public static boolean isHidden(GroupDescription group) {
+        return isHidden(group.protocolType(), group.state());
+    }
+
+    static boolean isHidden(String protocolType, String state) {
+        return protocolType.equals("consumer") && REBALANCING.contains(state);
+    }
 
     /// The matches of a regular expression show only in the assignments.
     public static Set<String> topics(Collection<Member> members) {

@@ -13,6 +13,7 @@ import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeClusterResponse.Client;
 import moldau.wire.message.DescribeClusterResponse.ClientPage;
 import moldau.wire.message.DescribeClusterResponse.GroupActivity;
+import moldau.wire.message.DescribeClusterResponse.Miss;
 import moldau.wire.message.DescribeClusterResponse.Use;
 import moldau.wire.observer.UseKind;
 
@@ -59,21 +60,29 @@ final class ObserverScreens {
         var hosts = new HashSet<>(query.hosts());
         return page.withClients(page.clients().stream().map(each -> visible(access, each))
                 .map(each -> seesCluster ? each : nameless(each, hosts))
-                .filter(each -> !each.uses().isEmpty() || !each.readers().isEmpty() || each.refusals() > 0).toList());
+                .filter(each -> !each.uses().isEmpty() || !each.readers().isEmpty() || !each.misses().isEmpty()
+                        || each.refusals() > 0).toList());
     }
 
     private static Client visible(Access access, Client client) {
         return client.withUses(client.uses().stream().filter(each -> sees(access, each)).toList())
+                .withMisses(client.misses().stream()
+                        .map(each -> seesTopic(access, each.topic()) ? each : nameless(each)).toList())
                 .withReaders(client.readers().stream()
                         .map(reader -> reader.withPositions(
                                 reader.positions().stream().filter(each -> seesTopic(access, each.topic())).toList()))
                         .filter(reader -> reader.isPartial() || !reader.positions().isEmpty()).toList());
     }
 
+    /// No ACL covers a misspelled name, and the caller must still learn that something is missing.
+    private static Miss nameless(Miss miss) {
+        return miss.withTopic("").withLastError(Errors.NONE);
+    }
+
     private static Client nameless(Client client, Set<String> knownHosts) {
         return Client.DEFAULT.withClientId(client.clientId()).withIsOthers(client.isOthers())
                 .withHost(knownHosts.contains(client.host()) ? client.host() : "")
-                .withConnections(client.connections()).withReaders(client.readers())
+                .withConnections(client.connections()).withReaders(client.readers()).withMisses(client.misses())
                 .withUses(client.uses().stream().filter(each -> !UseKind.WRITES.is(each)).toList());
     }
 

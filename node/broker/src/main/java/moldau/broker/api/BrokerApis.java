@@ -82,7 +82,7 @@ public final class BrokerApis {
         table.put(Api.DESCRIBE_PRODUCERS, new DescribeProducers(shards));
         table.put(Api.DELETE_RECORDS, new DeleteRecords(shards));
         table.put(Api.METADATA, new Metadata(
-                shards, parts.clusterId(), parts.nodeId(), parts.autoCreation()));
+                shards, parts.clusterId(), parts.nodeId(), parts.autoCreation(), parts.observer().clients()));
         table.put(Api.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitions(
                 shards, parts.settings().get(BrokerSettings.MAX_REQUEST_PARTITION_SIZE_LIMIT)));
         table.put(Api.DESCRIBE_CLUSTER, new DescribeCluster(shards, parts.clusterId(), parts.nodeId(),

@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.observer.ClientObserver;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
@@ -28,12 +29,14 @@ public final class Metadata implements Handler {
     private final String clusterId;
     private final int nodeId;
     private final AutoCreation autoCreation;
+    private final ClientObserver observer;
 
-    public Metadata(Shards shards, String clusterId, int nodeId, AutoCreation autoCreation) {
+    public Metadata(Shards shards, String clusterId, int nodeId, AutoCreation autoCreation, ClientObserver observer) {
         this.shards = shards;
         this.clusterId = clusterId;
         this.nodeId = nodeId;
         this.autoCreation = autoCreation;
+        this.observer = observer;
     }
 
     @Override
@@ -122,9 +125,9 @@ public final class Metadata implements Handler {
                 found.add(view.absent(Errors.UNKNOWN_TOPIC_OR_PARTITION, name, Uuid.ZERO));
             }
         }
-        if (!missing.isEmpty() && (body.allowAutoTopicCreation() || request.version() < 4)) {
-            autoCreation.create(missing, request.asker());
-        }
+        boolean allowsCreation = body.allowAutoTopicCreation() || request.version() < 4;
+        if (!missing.isEmpty() && allowsCreation) autoCreation.create(missing, request.asker());
+        observer.lookedUp(request, found, allowsCreation);
         return found;
     }
 

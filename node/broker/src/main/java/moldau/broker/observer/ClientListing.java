@@ -12,6 +12,7 @@ import moldau.state.cluster.TopicImage;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse.Client;
 import moldau.wire.message.DescribeClusterResponse.ClientPage;
+import moldau.wire.message.DescribeClusterResponse.Miss;
 import moldau.wire.message.DescribeClusterResponse.Reader;
 import moldau.wire.message.DescribeClusterResponse.Use;
 import moldau.wire.observer.ObservedText;
@@ -49,11 +50,14 @@ final class ClientListing {
         int entries = 0;
         for (ClientTable.Listed each : rows) {
             List<Use> uses = uses(each.row());
-            List<Reader> readers = isForMembers() && !each.client().isOthers() ? readers(each) : List.of();
+            boolean mayBeMember = isForMembers() && !each.client().isOthers();
+            List<Reader> readers = mayBeMember ? readers(each) : List.of();
+            List<Miss> misses = mayBeMember ? misses(each) : List.of();
             boolean isRefused = each.client().refusals() > 0 && query.deniedGroup().isEmpty();
-            if (uses.isEmpty() && readers.isEmpty() && !isRefused) continue;
-            clients.add(each.client().withUses(uses).withReaders(readers));
-            entries += uses.size() + readers.stream().mapToInt(reader -> 1 + reader.positions().size()).sum();
+            if (uses.isEmpty() && readers.isEmpty() && misses.isEmpty() && !isRefused) continue;
+            clients.add(each.client().withUses(uses).withReaders(readers).withMisses(misses));
+            entries += uses.size() + misses.size()
+                    + readers.stream().mapToInt(reader -> 1 + reader.positions().size()).sum();
             if (entries >= ENTRIES_MAX) {
                 next = each.row().number;
                 break;
@@ -94,6 +98,11 @@ final class ClientListing {
     /// What a client did with a deleted topic says nothing about a new one with the same name.
     private boolean isCurrent(ClientUse use) {
         return use.topicId.isZero() || image.topic(use.name) instanceof TopicImage it && it.id().equals(use.topicId);
+    }
+
+    private List<Miss> misses(ClientTable.Listed row) {
+        return row.connections().stream().flatMap(each -> each.lookups.describe(image, nowMs).stream())
+                .filter(each -> isWanted(each.topic())).toList();
     }
 
     private List<Reader> readers(ClientTable.Listed row) {

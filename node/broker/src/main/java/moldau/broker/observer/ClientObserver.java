@@ -25,8 +25,10 @@ import moldau.wire.message.Api;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.ShareFetchResponse;
 import moldau.wire.observer.ObservedText;
+import moldau.wire.observer.TopicFingerprint;
 import moldau.wire.observer.UseKind;
 
 /// Counts who writes and reads on this broker. Handlers call it on the event loop of their request. No method that
@@ -123,6 +125,21 @@ public final class ClientObserver implements ConnectionWatcher {
         });
     }
 
+    /// A Metadata request has named these topics. Those that the client may not describe come to [#denied].
+    public void lookedUp(Request request, List<MetadataResponse.Topic> topics, boolean allowsCreation) {
+        observe(request, () -> {
+            long nowMs = clock.nowMs();
+            ConnectionTrace trace = trace(request.client());
+            long found = TopicFingerprint.of(
+                    topics.stream().filter(each -> each.errorCode() == Errors.NONE).map(MetadataResponse.Topic::name));
+            trace.lookups.found(request.correlationId(), found, allowsCreation, nowMs);
+            topics.stream().filter(each -> each.errorCode() != Errors.NONE).findFirst()
+                    .ifPresent(it -> trace.lookups.missed(request.correlationId(), it.name(), it.errorCode(), nowMs));
+            // A listing finds a connection only through its client's row.
+            if (trace.lookups.hasMissed()) trace.row(request, table, nowMs);
+        });
+    }
+
     /// A consumer's fetch begins to read, and may wait.
     public void fetching(Request request, boolean committedOnly) {
         if (!isObserved(request)) return;
@@ -200,6 +217,10 @@ public final class ClientObserver implements ConnectionWatcher {
     @Override
     public void denied(Request request, AclOperation operation, ResourceType type, String name) {
         observe(request, () -> {
+            if (request.api() == Api.METADATA && type == ResourceType.TOPIC) {
+                trace(request.client()).lookups
+                        .missed(request.correlationId(), name, Errors.TOPIC_AUTHORIZATION_FAILED, clock.nowMs());
+            }
             UseKind kind = kindOfDenied(request.api(), operation, type);
             if (kind == UseKind.JOINS) {
                 count(request, kind, name, Uuid.ZERO, 0, Errors.GROUP_AUTHORIZATION_FAILED);

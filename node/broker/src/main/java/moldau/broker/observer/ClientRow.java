@@ -61,6 +61,6 @@ final class ClientRow {
         return new DescribeClusterResponse.Client(identity.user(), identity.clientId(), identity.host(),
                 identity.listener(), identity.software().name(), identity.software().version(), identity.isNode(),
                 identity == ClientIdentity.OTHERS, connections.size(), refusal, refusals,
-                refusals == 0 ? -1 : Math.max(0, nowMs - refusedMs), List.of(), List.of());
+                refusals == 0 ? -1 : Math.max(0, nowMs - refusedMs), List.of(), List.of(), List.of());
     }
 }

@@ -14,6 +14,7 @@ final class ConnectionTrace {
 
     /// Null until the connection fetches.
     volatile FetchPositions positions;
+    final TopicLookups lookups = new TopicLookups();
 
     /// Null until the connection does something that is counted, and after it has closed.
     private ClientRow row;

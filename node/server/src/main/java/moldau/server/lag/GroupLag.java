@@ -8,8 +8,19 @@ import moldau.status.PartitionLag;
 
 /// One group's lag in all its topics.
 ///
-/// @param isKnown false for a share group that has not been measured lately
+/// @param isKnown false if partitions may be missing: a share group has not been measured lately, or the subscriptions
+///     of a consumer group have not been seen yet
 record GroupLag(String group, int members, boolean isKnown, List<TopicLag> topics) {
+
+    GroupLag withIsKnown(boolean value) {
+        return new GroupLag(group, members, value, topics);
+    }
+
+    /// Returns the lag in one of its topics, or -1 unless it is known in all partitions. A sum of the others would look
+    /// as if the group had caught up.
+    long records(TopicLag topic) {
+        return isKnown && topic.unknown() == 0 ? topic.records() : PartitionLag.UNKNOWN;
+    }
 
     GroupLag timed(UnaryOperator<PartitionLag> time) {
         var timed = new ArrayList<TopicLag>(topics.size());

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import moldau.base.metrics.Exposition;
 import moldau.base.metrics.Metric;
+import moldau.status.LagTotal;
 import moldau.status.PartitionLag;
 
 /// Writes consumer lag under the metric names of kafka_exporter. It takes each group from the result that is the latest
@@ -23,7 +24,7 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
     private static final Metric OFFSET_SUM = group("current_offset_sum",
             "Sum of the group's committed offsets in the topic");
     private static final Metric LAG_SUM = group("lag_sum",
-            "Consumer lag of the group, summed over the topic's partitions");
+            "Consumer lag of the group, summed over the topic's partitions; absent while one of them is unknown");
     private static final Metric MEMBERS = group("members", "Members in the group");
     private static final Metric SECONDS = group(
             "lag_seconds", "Consumer lag in seconds: the age of the oldest record that the group has not consumed");
@@ -34,7 +35,9 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
     private static final Metric SUMMED = own("lag_summed_groups",
             "Groups that report only sums for each topic, because of moldau.metrics.lag.series.max or the heap");
     private static final Metric UNKNOWN = own("lag_unknown_partitions",
-            "Partitions of this node's groups whose lag is unknown, and is missing from the sums");
+            "Partitions of this node's groups whose lag is unknown");
+    private static final Metric INCOMPLETE = own("lag_incomplete",
+            "1 if the group's lag in this unit, records or seconds, is unknown in some partition");
 
     private interface Writer<T> {
         void write(String group, T it) throws IOException;
@@ -69,7 +72,8 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
         writeGaps();
         eachGroup((group, it) -> to.sample(MEMBERS, it.members(), GROUP, group));
         eachTopic(OFFSET_SUM, (group, it) -> ofTopic(OFFSET_SUM, group, it, it.offsetSum()));
-        eachTopic(LAG_SUM, (group, it) -> ofTopic(LAG_SUM, group, it, it.records()));
+        eachGroup(this::writeSums);
+        eachGroup(this::writeIncomplete);
         eachTopic(OFFSET, (group, it) -> ofPartitions(OFFSET, group, it, PartitionLag::offset));
         eachTopic(LAG, (group, it) -> ofPartitions(LAG, group, it, PartitionLag::records));
         eachTopic(SECONDS, (group, it) -> ofTime(SECONDS, group, it, each -> each.behindMs() / 1e3));
@@ -85,6 +89,17 @@ record GroupLagMetrics(Supplier<List<GroupLag>> latest, Exposition to) {
         }
         to.sample(SUMMED, summed);
         to.sample(UNKNOWN, unknown);
+    }
+
+    private void writeSums(String group, GroupLag it) throws IOException {
+        to.begin(LAG_SUM);
+        for (TopicLag each : it.topics()) ofTopic(LAG_SUM, group, each, it.records(each));
+    }
+
+    private void writeIncomplete(String group, GroupLag it) throws IOException {
+        LagTotal total = it.total();
+        to.sample(INCOMPLETE, total.hasUnknownLag() ? 1 : 0, GROUP, group, "unit", "records");
+        to.sample(INCOMPLETE, total.hasUnknownAge() ? 1 : 0, GROUP, group, "unit", "seconds");
     }
 
     private void eachGroup(Writer<GroupLag> writer) throws IOException {

@@ -8,13 +8,16 @@ import moldau.client.GroupDescription;
 import moldau.client.GroupDescription.Member;
 import moldau.state.group.GroupSnapshot;
 import moldau.status.GroupPosition;
+import moldau.status.LagScope;
 
 /// The members and assignments of this node's groups. A group is described again only after it has changed.
 final class KnownAssignments {
 
+    /// @param readers null if the group has been rebalancing ever since this node became its coordinator
     private record Known(Object membership, String state, List<Member> readers) {}
 
     private Map<String, Known> known = Map.of();
+    private List<GroupSnapshot> earlier = List.of();
 
     /// Blocks.
     void update(Admin admin, int broker, List<GroupSnapshot> groups) {
@@ -32,20 +35,26 @@ final class KnownAssignments {
         }
         admin.groups().describeAt(broker, changed.values().stream().map(GroupSnapshot::listing).toList())
                 .forEach((name, it) -> next.put(name,
-                        new Known(changed.get(name).membership(), it.state(), readers(it, known.get(name)))));
+                        new Known(changed.get(name).membership(), it.state(), readers(it))));
         known = next;
+        earlier = groups;
     }
 
-    /// A classic group shows no subscriptions while it rebalances, and its lag must not shrink meanwhile.
-    ///
-    /// @param before null if the group had no members
-    private static List<Member> readers(GroupDescription group, Known before) {
-        List<Member> readers = GroupPosition.readers(group);
-        boolean isHidden = group.type() == GroupDescription.Type.CLASSIC && !group.state().equals("Stable");
-        return isHidden && before != null ? before.readers : readers;
+    /// A group's lag must not shrink while it hides its subscriptions.
+    private List<Member> readers(GroupDescription group) {
+        if (!LagScope.isHidden(group)) return GroupPosition.readers(group);
+        if (known.get(group.group()) instanceof Known before) return before.readers;
+        boolean wasEmpty = earlier.stream()
+                .anyMatch(each -> each.members() == 0 && each.listing().groupId().equals(group.group()));
+        return wasEmpty ? List.of() : null;
+    }
+
+    /// Whether [#of] has all that the members of a consumer group read.
+    boolean has(GroupSnapshot group) {
+        return group.members() == 0 || known.get(group.listing().groupId()) instanceof Known it && it.readers != null;
     }
 
     List<Member> of(GroupSnapshot group) {
-        return known.get(group.listing().groupId()) instanceof Known it ? it.readers : List.of();
+        return known.get(group.listing().groupId()) instanceof Known it && it.readers != null ? it.readers : List.of();
     }
 }

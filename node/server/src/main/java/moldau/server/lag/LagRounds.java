@@ -74,7 +74,7 @@ final class LagRounds implements AutoCloseable {
             GroupSnapshot each = groups.get(i);
             counted[i] = GroupPosition.isQueue(each.listing())
                     ? tally.ofQueue(each, queues.of(each.listing().groupId()))
-                    : tally.ofConsumers(each, assignments.of(each));
+                    : tally.ofConsumers(each, assignments.of(each)).withIsKnown(assignments.has(each));
             for (TopicLag topic : counted[i].topics()) partitions.addAll(topic.partitions());
         }
         try {

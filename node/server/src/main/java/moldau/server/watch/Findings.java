@@ -49,6 +49,8 @@ final class Findings {
     private final int node;
     private final long diskMs;
     private final Map<String, ArrayDeque<Past>> groups = new HashMap<>();
+    /// These trends are kept apart, because a partition that is known again would look like growth.
+    private final Map<String, ArrayDeque<Past>> partlyKnownGroups = new HashMap<>();
     private final Map<String, ArrayDeque<Past>> disks = new HashMap<>();
 
     /// @param diskHours how many hours before a disk is full its warning begins
@@ -71,9 +73,12 @@ final class Findings {
         for (GroupSurvey.GroupStats each : seen.groups().all()) {
             named.add(each.group());
             if (each.lag() < 0 || each.behindMs() < 0) unmeasured.add(each.group());
-            else group(each, seen.atMs(), open, found);
+            if (each.behindMs() >= 0) group(each, seen.atMs(), open, found);
         }
-        if (seen.groups().isWhole()) groups.keySet().retainAll(named);
+        if (seen.groups().isWhole()) {
+            groups.keySet().retainAll(named);
+            partlyKnownGroups.keySet().retainAll(unmeasured);
+        }
         for (DiskRoom each : seen.disks()) disk(each, seen.atMs(), open, found, unmeasured);
         disks.values().removeIf(each -> seen.atMs() - each.getLast().atMs > DISK_TREND_MS);
         if (seen.replicas() != null && seen.replicas().partitions() > 0) found.add(replicas(seen.replicas()));
@@ -105,16 +110,18 @@ final class Findings {
     }
 
     private void group(GroupSurvey.GroupStats it, long nowMs, Set<String> open, List<Warning> to) {
-        Past first = trend(groups, it.group(), new Past(nowMs, it.lag(), it.leftMs()), GROUP_TREND_MS).getFirst();
+        Past first = trend(it.lag() < 0 ? partlyKnownGroups : groups, it.group(),
+                new Past(nowMs, it.knownLag(), it.leftMs()), GROUP_TREND_MS).getFirst();
         String nobody = it.hasMembers() ? "" : " The group has no active members.";
-        long grown = it.lag() - first.amount;
+        long grown = it.knownLag() - first.amount;
         boolean fallsBehind = isOpen(WarningRule.GROUP_FALLS_BEHIND, it.group(), open)
                 ? it.behindMs() > LATE_MS / 2 && grown >= 0
                 : it.behindMs() > LATE_MS && grown > 0;
         if (fallsBehind) {
             to.add(warning(WarningRule.GROUP_FALLS_BEHIND, it.group(), Warning.CLUSTER,
                     "Group " + it.group() + (grown > 0 ? " is falling behind" : " is not catching up"),
-                    "It is " + span(it.behindMs()) + " behind, with a lag of " + many(it.lag(), "record")
+                    "It is " + span(it.behindMs()) + " behind, with a lag of " + (it.lag() < 0 ? "at least " : "")
+                    + many(it.knownLag(), "record")
                     + (grown > 0 ? ": " + number(grown) + " more than " + span(nowMs - first.atMs) + " ago." : ".")
                     + nobody));
         }

@@ -48,7 +48,7 @@ final class OpenWarnings {
         // If the broker in charge is unknown, the previous one keeps sending the cluster's warnings.
         if (inChargeNow != ClusterImage.NO_BROKER) inCharge = inChargeNow;
         unsent.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
-        for (Tracked each : tracked.values()) each.holds = false;
+        for (Tracked each : tracked.values()) each.holds &= verdict.isUnknown().test(each.warning);
         for (Warning found : verdict.found()) {
             Tracked it = tracked.computeIfAbsent(found.id(), _ -> new Tracked(found.since(nowMs), false, nowMs));
             it.warning = found.since(it.warning.sinceMs());
@@ -59,9 +59,8 @@ final class OpenWarnings {
             unsent.add(new Notice(it.warning, false, nowMs));
         }
         for (Tracked each : List.copyOf(tracked.values())) {
-            if (each.holds) continue;
             if (verdict.isUnknown().test(each.warning)) each.heldMs = nowMs;
-            else if (!each.isOpen || nowMs - each.heldMs >= CALM_MS) {
+            else if (!each.holds && (!each.isOpen || nowMs - each.heldMs >= CALM_MS)) {
                 tracked.remove(each.warning.id());
                 if (each.isOpen) unsent.add(new Notice(each.warning, true, nowMs));
             }
@@ -87,8 +86,8 @@ final class OpenWarnings {
         return open().stream().map(Warning::id).collect(Collectors.toSet());
     }
 
-    /// The active warnings whose condition held at the latest check. The console hides those that are about to be
-    /// resolved.
+    /// The active warnings whose condition held at the latest check that could tell. The console hides those that are
+    /// about to be resolved.
     List<Warning> holding() {
         return open().stream().filter(each -> tracked.get(each.id()).holds).toList();
     }

@@ -58,12 +58,25 @@ class LagTallyTest {
         List<String> all = series(new LagTally.Limits(24, 100),
                 group("old", 0, 1, 4, 2, 9), group("recent", 0, 2, 4, 2, 9), group("running", 1, 0, 4, 2, 9));
 
-        assertEquals(List.of("members{old} 0", "current_offset_sum{old,t} 15", "lag_sum{old,t} 31",
-                "lag_seconds{old,t} 7"), all.stream().filter(each -> each.contains("{old")).toList());
+        assertEquals(List.of("members{old} 0", "current_offset_sum{old,t} 15", "moldau_lag_incomplete{old,records} 1",
+                        "moldau_lag_incomplete{old,seconds} 1", "lag_seconds{old,t} 7"),
+                all.stream().filter(each -> each.contains("{old")).toList());
         assertEquals(List.of("lag{recent,t,0} 6", "lag{recent,t,1} 25", "lag{running,t,0} 6", "lag{running,t,1} 25"),
                 all.stream().filter(each -> each.startsWith("lag{")).toList());
         assertTrue(all.containsAll(List.of("moldau_lag_age_seconds 1.5", "moldau_lag_summed_groups 1",
-                "moldau_lag_unknown_partitions 3", "lag_sum{recent,t} 31", "current_offset{recent,t,2} 9")), "" + all);
+                "moldau_lag_unknown_partitions 3", "current_offset{recent,t,2} 9")), "" + all);
+    }
+
+    @Test
+    void aSumIsGivenOnlyIfAllItsPartitionsAreKnown() throws IOException {
+        for (int seriesMax : new int[] {99, 0}) {
+            List<String> all = series(new LagTally.Limits(seriesMax, 99),
+                    group("known", 0, 0, 4, 2), group("silent", 0, 0, 4, 2, 9), group("beyond", 0, 0, 11, 2));
+
+            assertEquals(List.of("lag_sum{known,t} 31"), all.stream().filter(it -> it.startsWith("lag_sum")).toList());
+            assertTrue(all.containsAll(
+                    List.of("moldau_lag_incomplete{known,records} 0", "moldau_lag_incomplete{known,seconds} 0")));
+        }
     }
 
     @Test
@@ -99,7 +112,8 @@ class LagTallyTest {
     void anOffsetBeyondTheEndIsUnknownAndNotFinished() throws IOException {
         for (int partitionsMax : new int[] {99, 1}) {
             List<String> all = series(new LagTally.Limits(99, partitionsMax), group("g", 0, 0, Long.MAX_VALUE, 29));
-            assertTrue(all.containsAll(List.of("moldau_lag_unknown_partitions 1", "lag_sum{g,t} 1")), "" + all);
+            assertTrue(all.containsAll(List.of("moldau_lag_unknown_partitions 1", "moldau_lag_incomplete{g,records} 1")),
+                    "" + all);
         }
     }
 

@@ -14,6 +14,7 @@ import moldau.server.watch.Observation.MissingReplicas;
 import moldau.state.share.QueueLimit;
 import moldau.status.GroupSurvey.AllGroupStats;
 import moldau.status.GroupSurvey.GroupStats;
+import moldau.status.LagTotal;
 import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 
@@ -55,8 +56,15 @@ class WarningsTest {
     }
 
     private static Observation group(long atMs, long lag, long behindMs, long leftMs) {
-        return new Observation(atMs, 1, null,
-                new AllGroupStats(List.of(new GroupStats("g", true, lag, 1, behindMs, leftMs)), true),
+        return group(atMs, new LagTotal(lag, false, 0, behindMs, false, leftMs));
+    }
+
+    private static Observation partlyKnownGroup(long atMs, long knownLag) {
+        return group(atMs, new LagTotal(knownLag, true, 0, HOUR, true, -1));
+    }
+
+    private static Observation group(long atMs, LagTotal total) {
+        return new Observation(atMs, 1, null, new AllGroupStats(List.of(GroupStats.of("g", true, total, 1)), true),
                 List.of(), Map.of(), List.of());
     }
 
@@ -81,6 +89,25 @@ class WarningsTest {
     }
 
     @Test
+    void aPartitionThatBecomesUnknownEndsNoWarningAndLeavesNoSum() {
+        Watcher node = watcher(1);
+        live(0, HOUR, at -> at < 10 * MINUTE ? group(at, HOUR + at, HOUR, -1) : partlyKnownGroup(at, HOUR - at), node);
+
+        assertEquals(List.of("1 1 begin group-falls-behind/g"), told);
+        assertEquals(1, node.warnings.holding().size());
+        assertEquals(-1, partlyKnownGroup(0, 7).groups().all().getFirst().lag());
+    }
+
+    @Test
+    void anUnknownPartitionHidesNoGrowthAndItsReturnIsNone() {
+        live(0, HOUR, at -> at < 10 * MINUTE ? partlyKnownGroup(at, 5) : group(at, 5_000, HOUR, -1), watcher(1));
+        assertEquals(List.of(), told);
+
+        live(0, HOUR, at -> partlyKnownGroup(at, at), watcher(1));
+        assertTrue(texts.getFirst().contains("with a lag of at least "), texts.getFirst());
+    }
+
+    @Test
     void whoKeepsUpWithATopicThatKeepsLittleOrCatchesUpIsNoWarning() {
         live(0, HOUR, at -> group(at, at % 7, 2_000, 10 * MINUTE), watcher(1));
         live(0, HOUR, at -> group(at, 10 * HOUR - at, 10 * HOUR - at, HOUR + at), watcher(1));
@@ -96,7 +123,7 @@ class WarningsTest {
                 at -> new Observation(at, 1, null, AllGroupStats.UNKNOWN, List.of(), Map.of(), List.of()), node);
 
         assertEquals(List.of("61 1 begin retention-overtakes/g"), told);
-        assertEquals(List.of(), node.warnings.holding());
+        assertEquals(node.warnings.open(), node.warnings.holding());
         assertTrue(texts.getFirst().contains("in 5 h."), texts.getFirst());
     }
 

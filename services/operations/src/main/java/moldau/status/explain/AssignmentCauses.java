@@ -119,28 +119,13 @@ record AssignmentCauses(Inquest it) {
             it.found(LagCause.UNASSIGNED, null, left, "No member has any partition.",
                     "Check that the topics that the members subscribe to exist, and that they may describe them.");
         } else if (!assigned.isEmpty()) {
-            if (!it.now.isQueue()) missingTopic(assigned);
+            if (!it.now.isQueue()) new MissingTopicCauses(it).examine(assigned);
             for (Member each : it.now.members()) ignoredSubscription(each, left);
             left = it.open(left, _ -> true);
             if (left.isEmpty()) return;
             it.found(LagCause.UNASSIGNED, null, left, "No member has " + names(left) + ". " + it.lag(left),
                     "Check the members' subscriptions. New partitions are assigned after metadata.max.age.ms at the"
                             + " latest. If the group has given up the topic, delete its offsets there.");
-        }
-    }
-
-    /// A topic that does not exist has no lag, so the group would look well in its other topics.
-    private void missingTopic(Set<TopicPartition> assigned) {
-        Set<String> present = Stream.concat(assigned.stream(), it.now.partitions().keySet().stream())
-                .map(TopicPartition::topic).collect(Collectors.toSet());
-        for (Member member : it.now.members()) {
-            List<String> missing = member.topics().stream().filter(each -> !present.contains(each)).toList();
-            if (missing.isEmpty()) continue;
-            it.found(LagCause.UNASSIGNED, member, List.of(), name(member) + " subscribes to "
-                    + Printable.escape(missing.getFirst()) + ", which nobody is assigned, and which does not exist or"
-                    + " is hidden from you.",
-                    "Check the spelling. Create the topic, or let the consumer's user describe it.");
-            return;
         }
     }
 

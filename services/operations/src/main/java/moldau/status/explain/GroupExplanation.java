@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import moldau.client.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.status.GroupPosition;
+import moldau.status.LagScope;
 import moldau.status.LagTotal;
 import moldau.wire.message.DescribeClusterResponse.Event;
 import moldau.wire.observer.EventText;
@@ -53,7 +54,7 @@ public record GroupExplanation(String group, Verdict verdict, String summary, Li
         if (!stalled.isEmpty()) it.facts.add("The offsets in " + names(stalled) + " stood still. " + it.lag(stalled));
         if (now.partitions().isEmpty()) it.facts.add("The group reads no partition that you may see.");
         boolean isWell = unknown.isEmpty() && stalled.isEmpty() && !now.partitions().isEmpty() && now.isWhole()
-                && before.partitions().keySet().containsAll(now.partitions().keySet())
+                && !it.hasDoubt() && before.partitions().keySet().containsAll(now.partitions().keySet())
                 && (now.members().isEmpty() || rebalances.isSettled() || it.behind().isEmpty());
         Verdict verdict = !it.findings.isEmpty() ? Verdict.CAUSE_FOUND
                 : isWell && !it.steps.isWaiting() ? Verdict.NOT_STUCK : Verdict.CAUSE_NOT_VISIBLE;
@@ -110,7 +111,7 @@ public record GroupExplanation(String group, Verdict verdict, String summary, Li
 
     private static String lag(GroupSample sample) {
         LagTotal total = sample.total();
-        boolean mayBeMore = total.hasUnknownLag() || !sample.isWhole();
+        boolean mayBeMore = total.hasUnknownLag() || !sample.isWhole() || LagScope.isHidden(sample.group());
         if (sample.partitions().isEmpty() || mayBeMore && total.knownRecords() == 0) return "unknown";
         return (mayBeMore ? "at least " : "") + many(total.knownRecords(), "record");
     }

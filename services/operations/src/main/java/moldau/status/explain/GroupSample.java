@@ -1,6 +1,7 @@
 package moldau.status.explain;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import moldau.client.GroupDescription;
 import moldau.client.GroupDescription.Member;
@@ -17,9 +18,11 @@ import moldau.wire.message.DescribeClusterResponse.GroupActivity;
 /// @param partitions those that count for the group's lag
 /// @param activity not of a coordinator if that does not observe
 /// @param refused the clients that were denied the group, if it has no members
+/// @param neighbors the members of the other groups that clients like this group's members have joined, by group
 /// @param skipped sentences that name what could not be checked
 public record GroupSample(long atMs, GroupDescription group, SortedMap<TopicPartition, Partition> partitions,
-        MemberFetches fetches, GroupActivity activity, List<Client> refused, List<String> skipped) {
+        MemberFetches fetches, GroupActivity activity, List<Client> refused, Map<String, List<Member>> neighbors,
+        List<String> skipped) {
 
     /// A figure is -1 where it is not known.
     ///

@@ -106,8 +106,9 @@ public final class GroupSampler {
             throw new Refused(Errors.GROUP_ID_NOT_FOUND, "group " + name, "No such group. Check the consumers'"
                     + " group.id and topics: librdkafka joins only when one of its topics exists.");
         }
-        return new GroupSample(atMs, group, partitions(admin, position, leaders, ends, fetches),
-                fetches, activity, refused, List.copyOf(skipped));
+        Map<String, List<Member>> neighbors = neighbors(admin, position.readers(), fetches);
+        return new GroupSample(atMs, group, partitions(admin, position, leaders, ends, fetches, neighbors),
+                fetches, activity, refused, neighbors, List.copyOf(skipped));
     }
 
     private GroupDescription describe(Admin admin) {
@@ -154,7 +155,8 @@ public final class GroupSampler {
     }
 
     private SortedMap<TopicPartition, GroupSample.Partition> partitions(Admin admin, GroupPosition position,
-            Map<String, int[]> leaders, BrokerOffsets ends, MemberFetches fetches) {
+            Map<String, int[]> leaders, BrokerOffsets ends, MemberFetches fetches,
+            Map<String, List<Member>> neighbors) {
         Set<Integer> brokers = ends.responding();
         var stable = BrokerOffsets.ask(admin, brokers, leaders, Admin.LATEST, IsolationLevel.READ_COMMITTED);
         var starts = BrokerOffsets.ask(admin, brokers, leaders, Admin.EARLIEST, IsolationLevel.READ_COMMITTED);
@@ -165,7 +167,7 @@ public final class GroupSampler {
         var transactions = transactions(admin, lags.stream().map(PartitionLag::partition)
                 .filter(at -> stable.of(at) >= 0 && stable.of(at) < ends.of(at))
                 .limit(TRANSACTIONS_MAX).toList(), stable);
-        Map<TopicPartition, String> lookalikes = lookalikes(admin, position.readers(), fetches);
+        Map<TopicPartition, String> lookalikes = lookalikes(position.readers(), neighbors);
         var all = new TreeMap<TopicPartition, GroupSample.Partition>();
         for (PartitionLag lag : times.added(lags, System.currentTimeMillis())) {
             TopicPartition at = lag.partition();
@@ -198,18 +200,26 @@ public final class GroupSampler {
         return found;
     }
 
-    /// Finds the partitions that a member of another group reads under the identity of one of these members.
-    private Map<TopicPartition, String> lookalikes(Admin admin, List<Member> members, MemberFetches fetches) {
-        var owners = new HashMap<TopicPartition, Member>();
-        for (Member member : members) member.assigned().forEach(each -> owners.put(each, member));
+    private Map<String, List<Member>> neighbors(Admin admin, List<Member> members, MemberFetches fetches) {
         List<String> others = members.stream().flatMap(each -> fetches.clients(name, each).stream())
                 .filter(each -> each.connections() > 0).flatMap(MemberFetches::joined)
                 .sorted(Comparator.comparingLong(DescribeClusterResponse.Use::idleMs))
                 .map(DescribeClusterResponse.Use::name).filter(each -> !each.equals(name)).distinct()
                 .limit(LOOKALIKES_MAX).toList();
-        var found = new HashMap<TopicPartition, String>();
+        var found = new TreeMap<String, List<Member>>();
         for (String group : others) {
-            for (Member other : ifAllowed(null, () -> GroupPosition.readers(admin.groups().describe(group)))) {
+            found.put(group, ifAllowed(null, () -> GroupPosition.readers(admin.groups().describe(group))));
+        }
+        return found;
+    }
+
+    /// Finds the partitions that a member of another group reads under the identity of one of these members.
+    private static Map<TopicPartition, String> lookalikes(List<Member> members, Map<String, List<Member>> neighbors) {
+        var owners = new HashMap<TopicPartition, Member>();
+        for (Member member : members) member.assigned().forEach(each -> owners.put(each, member));
+        var found = new HashMap<TopicPartition, String>();
+        for (String group : neighbors.keySet()) {
+            for (Member other : neighbors.get(group)) {
                 other.assigned().stream()
                         .filter(each -> owners.containsKey(each) && MemberFetches.isAlike(owners.get(each), other))
                         .forEach(each -> found.put(each, group));

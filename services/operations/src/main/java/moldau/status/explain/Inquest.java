@@ -45,6 +45,7 @@ final class Inquest {
     private final Set<TopicPartition> explained = new HashSet<>();
     private final Map<TopicPartition, Long> commitAgesBefore;
     private final Map<TopicPartition, Long> commitAges;
+    private boolean hasDoubt;
 
     Inquest(GroupSample before, GroupSample now) {
         this.before = before;
@@ -157,6 +158,16 @@ final class Inquest {
     void foundHarmless(LagCause cause, List<TopicPartition> partitions, String evidence, String nextStep) {
         if (behind().isEmpty() && now.isWhole()) found(cause, null, partitions, evidence, nextStep);
         else excuse(partitions, evidence);
+    }
+
+    /// Notes a trouble that may be another client's. Nobody is blamed for it, but the group is not called well.
+    void doubt(String fact) {
+        if (!hasDoubt) facts.add(fact);
+        hasDoubt = true;
+    }
+
+    boolean hasDoubt() {
+        return hasDoubt;
     }
 
     /// These partitions wait for a reason that is no fault.

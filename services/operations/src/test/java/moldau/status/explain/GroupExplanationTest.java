@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import moldau.client.GroupDescription;
 import moldau.client.TopicPartition;
 import moldau.status.MemberFetches;
@@ -20,9 +21,11 @@ import moldau.wire.message.DescribeClusterResponse.Client;
 import moldau.wire.message.DescribeClusterResponse.ClientPage;
 import moldau.wire.message.DescribeClusterResponse.Event;
 import moldau.wire.message.DescribeClusterResponse.GroupActivity;
+import moldau.wire.message.DescribeClusterResponse.Miss;
 import moldau.wire.message.DescribeClusterResponse.Position;
 import moldau.wire.message.DescribeClusterResponse.QueuePartition;
 import moldau.wire.message.DescribeClusterResponse.Reader;
+import moldau.wire.observer.TopicFingerprint;
 import org.junit.jupiter.api.Test;
 
 /// The rules on made-up samples of a group whose one member stands at offset 40 of 100.
@@ -48,6 +51,8 @@ class GroupExplanationTest {
     private long stepMs = 1_000;
     private List<GroupDescription.Member> members = List.of(MEMBER);
     private List<Client> refused = List.of();
+    private List<Miss> misses = List.of();
+    private Map<String, List<GroupDescription.Member>> neighbors = Map.of();
     private final Map<TopicPartition, GroupSample.Partition> others = new TreeMap<>();
 
     private static Reader reader(int id, long offset, long idleMs) {
@@ -58,14 +63,15 @@ class GroupExplanationTest {
     private GroupSample sample(long atMs, Reader... readers) {
         var observed = new ObservedClients(new TreeMap<>(), new TreeMap<>());
         if (activity.isCoordinator()) {
-            observed.byBroker().put(1, ClientPage.DEFAULT.withClients(
-                    List.of(Client.DEFAULT.withClientId("rdkafka").withHost(host).withReaders(List.of(readers)))));
+            observed.byBroker().put(1, ClientPage.DEFAULT.withClients(List.of(Client.DEFAULT.withClientId("rdkafka")
+                    .withHost(host).withMisses(misses).withReaders(List.of(readers)))));
         }
         var group = new GroupDescription("g", GroupDescription.Type.CLASSIC, protocol, state, "", 0, 0, members);
         var partitions = new TreeMap<>(others);
         partitions.put(AT, new GroupSample.Partition(
                 PartitionLag.of(AT, committed, -1, start, end), leader, start, stable, false, null, lookalike));
-        return new GroupSample(atMs, group, partitions, new MemberFetches(observed), activity, refused, List.of());
+        return new GroupSample(atMs, group, partitions, new MemberFetches(observed), activity, refused, neighbors,
+                List.of());
     }
 
     private String causes(Reader... readers) {
@@ -92,6 +98,26 @@ class GroupExplanationTest {
         lookalike = null;
         host = "behind another gateway";
         assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
+    }
+
+    @Test
+    void aRequestForAMissingTopicIsBlamedOnlyOnTheMemberThatMustHaveSentIt() {
+        committed = end;
+        members = List.of(new GroupDescription.Member("m", "", "", "rdkafka", "/h", GroupDescription.Speaks.CLASSIC, 0,
+                List.of("orders"), "", List.of(AT), List.of()));
+        var miss = new Miss("refnuds", Errors.UNKNOWN_TOPIC_OR_PARTITION, TopicFingerprint.of(Stream.of("orders")),
+                false, 0);
+
+        misses = List.of(miss.withFoundTopics(TopicFingerprint.of(Stream.of("orders", "clicks"))));
+        assertEquals("NOT_STUCK", causes(AHEAD));
+        misses = List.of(miss.withAllowsCreation(true));
+        assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
+        misses = List.of(miss);
+        assertEquals("unassigned", causes(AHEAD));
+        neighbors = Map.of("other", members);
+        assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
+        host = "another";
+        assertEquals("NOT_STUCK", causes(AHEAD));
     }
 
     @Test

@@ -97,11 +97,42 @@ class AlertIncidentsTest {
 
     @Test
     void eachIncidentFiresItsAlertsForItsClusterAlone(@TempDir Path home) throws Exception {
+        play(home, incidents().stream().map(AlertIncidentsTest::test).toList());
+    }
+
+    /// Node 0 stops in minute 21, and node 1 reports the groups from minute 24 on. It does not know the lag of the
+    /// stuck partition of `billing` until that has caught up, in minute 45. The group `deleted` never comes back.
+    @Test
+    void aGroupsAlertsOutlastARestartAndEndWhenItIsKnownToBeWellOrGone(@TempDir Path home) throws Exception {
+        List<Map<String, String>> series = """
+                kafka_consumergroup_lag_seconds{instance="0",consumergroup="billing"} 900+0x20 stale
+                kafka_consumergroup_lag_seconds{instance="0",consumergroup="deleted"} 900+0x20 stale
+                kafka_consumergroup_lag_seconds{instance="1",consumergroup="billing"} _x24 2+0x40
+                kafka_consumergroup_members{instance="0",consumergroup="billing"} 1+0x20 stale
+                kafka_consumergroup_members{instance="0",consumergroup="deleted"} 0+0x20 stale
+                kafka_consumergroup_members{instance="1",consumergroup="billing"} _x24 1+0x40
+                moldau_lag_incomplete{instance="1",consumergroup="billing",unit="seconds"} _x24 1+0x20 0+0x20
+                moldau_lag_incomplete{instance="1",consumergroup="healthy",unit="seconds"} _x24 1+0x40
+                moldau_warning{instance="0",rule="group-falls-behind",subject="billing"} 1+0x20 stale
+                moldau_warning{instance="1",rule="group-falls-behind",subject="billing"} _x24 1+0x20 stale
+                """.lines().map(each -> each.split(" ", 2)).map(it -> Map.of("series", it[0], "values", it[1]))
+                .toList();
+
+        play(home, List.of(Map.of("interval", "1m", "input_series", series, "promql_expr_test",
+                List.of(firing(20, 3), firing(22, 3), firing(30, 2), firing(44, 2), firing(45, 1), firing(55, 0)))));
+    }
+
+    private static Map<String, Object> firing(int minute, int alerts) {
+        return Map.of("expr", "count(ALERTS{alertstate=\"firing\"}) or vector(0)", "eval_time", minute + "m",
+                "exp_samples", List.of(Map.of("labels", "{}", "value", alerts)));
+    }
+
+    private static void play(Path home, List<Map<String, Object>> tests) throws Exception {
         assumeTrue(Stream.of(System.getenv("PATH").split(":"))
                 .anyMatch(each -> Files.isExecutable(Path.of(each, "promtool"))), "promtool is not installed");
         Files.writeString(home.resolve("alerts.yml"), AlertRules.yaml());
         Files.writeString(home.resolve("incidents.yml"), PlainJson.write(Map.of("rule_files", List.of("alerts.yml"),
-                "evaluation_interval", "1m", "tests", incidents().stream().map(AlertIncidentsTest::test).toList())));
+                "evaluation_interval", "1m", "tests", tests)));
 
         Process promtool = new ProcessBuilder("promtool", "test", "rules", "incidents.yml").directory(home.toFile())
                 .redirectErrorStream(true).start();

@@ -14,6 +14,7 @@ final class AlertRules {
     private static final String NODES = "{job=~\"moldau.*\"}";
 
     private static final String ACTIVE = "kafka_controller_kafkacontroller_activecontrollercount";
+    private static final String MEMBERS = "kafka_consumergroup_members";
 
     static final List<Alert> ALL = List.of(
             critical("NodeDown", 1, "up" + NODES + " == 0", "The node is not responding."),
@@ -32,7 +33,7 @@ final class AlertRules {
                     "An unclean leader election took place. Acknowledged records may be lost."),
             critical("DiskFills", 0, warned("disk-fills"),
                     "The disk of {{ $labels.subject }} is full, or will be soon."),
-            critical("GroupAboutToLoseRecords", 0, warned("retention-overtakes"),
+            critical("GroupAboutToLoseRecords", 0, warnedOfGroup("retention-overtakes"),
                     "Retention will delete records that group {{ $labels.subject }} has not consumed."),
             critical("NodeUnhealthy", 0, warned("node-unhealthy"),
                     "The node's health check fails. The node's log says why."),
@@ -72,10 +73,10 @@ final class AlertRules {
                     "Mirror {{ $labels.subject }} has stopped a partition. Run moldau mirror status."),
             warning("MirrorBehind", 0, warned("mirror-behind"),
                     "Mirror {{ $labels.subject }} does not keep up with its source."),
-            warning("GroupFallsBehind", 0, warned("group-falls-behind"),
+            warning("GroupFallsBehind", 0, warnedOfGroup("group-falls-behind"),
                     "The consumer lag of group {{ $labels.subject }} is growing."),
             warning("GroupBehind", 10,
-                    "max by (" + CLUSTER + ", consumergroup) (kafka_consumergroup_lag_seconds) > 300",
+                    ofGroup("kafka_consumergroup_lag_seconds") + " > 300 or " + whileLagIsUnknown("GroupBehind"),
                     "The consumer lag of group {{ $labels.consumergroup }} is over five minutes."),
             warning("LagNotMeasured", 2, "moldau_lag_age_seconds > 60",
                     "The node does not measure consumer lag, so GroupBehind cannot fire. The node's log says why."),
@@ -109,6 +110,22 @@ final class AlertRules {
         return aggregation + " by (" + CLUSTER + ") (" + series + ")";
     }
 
+    private static String ofGroup(String series) {
+        return "max by (" + CLUSTER + ", consumergroup) (" + series + ")";
+    }
+
+    /// Keeps an alert firing while a partition's lag is unknown, and while no coordinator reports the group.
+    private static String whileLagIsUnknown(String alert) {
+        return "(%s and (%s > 0 or (%s unless %s)))".formatted(
+                ofGroup("ALERTS{alertname=\"" + alert + "\",alertstate=\"firing\"}"),
+                ofGroup("moldau_lag_incomplete{unit=\"seconds\"}"), ofGroup(throughRestart(MEMBERS)), ofGroup(MEMBERS));
+    }
+
+    /// Bridges the time in which a node restarts, or another one takes over its reports.
+    private static String throughRestart(String series) {
+        return "last_over_time(" + series + "[5m])";
+    }
+
     /// A pod without an address is no target, so its series end, and even its `up` does not become 0. A cluster that is
     /// removed on purpose is forgotten after a day.
     private static String vanished(String metric) {
@@ -119,8 +136,19 @@ final class AlertRules {
     /// Without the instance, so that it stays one alert when another node tells it.
     private static String warned(String rule) {
         boolean isOfNode = rule.matches("(disk|certificate|node|uploads|compaction|stray)-.*");
-        String told = "moldau_warning{rule=\"" + rule + "\"}";
-        return isOfNode ? told : "max by (" + CLUSTER + ", subject) (" + told + ")";
+        return isOfNode ? told(rule) : ofSubject(told(rule));
+    }
+
+    private static String warnedOfGroup(String rule) {
+        return ofSubject(throughRestart(told(rule)));
+    }
+
+    private static String told(String rule) {
+        return "moldau_warning{rule=\"" + rule + "\"}";
+    }
+
+    private static String ofSubject(String series) {
+        return "max by (" + CLUSTER + ", subject) (" + series + ")";
     }
 
     static String yaml() {

@@ -64,7 +64,8 @@ final class GrafanaBoards {
             by("topic", "Size of all replicas", "bytes", "kafka_log_log_size{" + TOPIC + "}"),
             new Panel("Consumer lag in time", "s", "{{consumergroup}}",
                     "max by (consumergroup) (kafka_consumergroup_lag_seconds{" + GROUP + "})"),
-            by("consumergroup", "Consumer lag in records", "short", "kafka_consumergroup_lag_sum{" + GROUP + "}"),
+            by("consumergroup", "Consumer lag in records", "short", "kafka_consumergroup_lag_sum{" + GROUP + "}"
+                    + " unless on (consumergroup) moldau_lag_incomplete{unit=\"records\"} > 0"),
             by("consumergroup", "Records consumed", "rps",
                     "clamp_min(deriv(kafka_consumergroup_current_offset_sum{" + GROUP + "}[$__rate_interval]), 0)"),
             new Panel("Time until retention deletes unread records", "s", "{{consumergroup}}",

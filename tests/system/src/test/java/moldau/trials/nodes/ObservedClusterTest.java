@@ -156,7 +156,10 @@ class ObservedClusterTest {
         await(() -> get(other.id(), "/api/history?group=idle"), "\"lag\":\\[[^]]*45");
         other.freeze();
         try {
-            assertFalse(await(() -> get(coordinator, "/metrics"), sum + "30\n").contains("lag_unknown_partitions 0"));
+            // The page has two of the three partitions, and no sum of only those.
+            String partition = "kafka_consumergroup_lag\\{consumergroup=\"idle\".* 15\n";
+            await(() -> get(coordinator, "/metrics"),
+                    "\\A(?!(?s:.*)" + sum + ")(?s:.*)lag_unknown_partitions [1-9](?s:.*)" + partition + partition);
             await(() -> run("clients"), "Broker " + other.id() + " does not respond");
         } finally {
             other.thaw();

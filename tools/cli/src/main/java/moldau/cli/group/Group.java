@@ -14,6 +14,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.status.LagScope;
 
 /// `moldau group describe|members|explain|reset|delete NAME`.
 public final class Group {
@@ -50,7 +51,8 @@ public final class Group {
             }
             long lag = 0;
             for (GroupRow each : rows) lag += Math.max(0, each.lag());
-            String bound = rows.stream().anyMatch(each -> each.lag() < 0) ? "at least " : "";
+            boolean mayBeMore = LagScope.isHidden(group) || rows.stream().anyMatch(each -> each.lag() < 0);
+            String bound = mayBeMore ? "at least " : "";
             terminal.out().println(name + ": " + group.state() + ", members " + group.members().size()
                     + ", lag " + bound + lag + (group.type() == GroupDescription.Type.CONSUMER
                             ? ", " + group.protocolType() + " group at epoch " + group.epoch()
