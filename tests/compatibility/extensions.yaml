@@ -523,9 +523,12 @@ sections:
         purpose: How a broker logs in to other nodes, and its super users, so that `moldau apply` notices a lockout.
         apache: It reports none.
         older: The same.
-      - names: [DescribeCluster request brokersToReach 10005, DescribeCluster response unreachedBrokers 10005]
+      - names:
+          - DescribeCluster request brokersToReach 10005
+          - DescribeCluster response unreachedBrokers 10005
+          - DescribeCluster response movedBrokers 10006
         since: 0.8.0
-        purpose: Which other brokers a broker cannot reach, so that a rolling restart waits for a new address.
+        purpose: Which other brokers a broker cannot reach, and which have a new address, so that a rolling restart waits for them.
         apache: It reports none.
         older: The same.
       - names:

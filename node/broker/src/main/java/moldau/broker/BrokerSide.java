@@ -59,6 +59,7 @@ import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
 import moldau.broker.remote.ContactProbes;
 import moldau.broker.remote.LinkTimes.Purpose;
+import moldau.broker.remote.MovedBrokers;
 import moldau.broker.remote.NodeLinks;
 import moldau.broker.replica.RefillRoom;
 import moldau.broker.replica.SlowNodes;
@@ -138,7 +139,7 @@ final class BrokerSide {
             NodeLinks links, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
             ClientQuotas quotas, NodePlugins plugins, Containment containment, NodeAudit audit,
-            FailoverParts failover, OwnPrincipals principals) {}
+            FailoverParts failover, OwnPrincipals principals, MovedBrokers moved) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -202,7 +203,8 @@ final class BrokerSide {
         this.admission = admission();
         this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
         var contacts = new ContactProbes(node.nodeId(), node.interBrokerListener(), needs.links().way(Purpose.PROBES,
-                world.loops().controller(), "broker-" + node.nodeId() + "-contacts", needs.containment().ofLinks()));
+                world.loops().controller(), "broker-" + node.nodeId() + "-contacts", needs.containment().ofLinks()),
+                needs.moved(), world.work());
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
                 node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                 needs.features(),

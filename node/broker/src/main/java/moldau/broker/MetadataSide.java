@@ -17,6 +17,7 @@ import moldau.broker.metadata.EssentialMarks;
 import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
+import moldau.broker.remote.MovedBrokers;
 import moldau.replication.raft.OffsetAndEpoch;
 import moldau.replication.raft.Quorum;
 import moldau.state.Runtime;
@@ -49,6 +50,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final OwnChanges ownChanges;
     private final Failovers failovers;
     private final boolean failsOverFast;
+    private final MovedBrokers moved;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -66,7 +68,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
             LocalChannel channel, FeatureTable features, Elsewhere elsewhere, Vettings vettings,
             Consumer<ClusterImage> authentications, Containment containment, Failovers failovers,
-            boolean failsOverFast) {
+            boolean failsOverFast, MovedBrokers moved) {
+        this.moved = moved;
         this.failovers = failovers;
         this.failsOverFast = failsOverFast;
         this.containment = containment;
@@ -158,6 +161,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
             if (hasEnded) controller.succeeds(former);
         }
         controller.connections(broker -> broker == limits.nodeId() || channel.heartbeats().isOpen(broker));
+        controller.movedBrokers(moved::has);
         controller.failsOverFast(failsOverFast);
         controller.beginsAt(feed.imageEnd());
         controller.wallClock(world.clock()::wallMs);

@@ -51,6 +51,7 @@ import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.remote.LinkTimes;
 import moldau.broker.remote.LinkTimes.Purpose;
+import moldau.broker.remote.MovedBrokers;
 import moldau.broker.remote.NodeLinks;
 import moldau.broker.security.Guards;
 import moldau.broker.security.TokenCheck;
@@ -112,6 +113,7 @@ public final class Node {
     private final NodeAudit audit;
     private final Failovers failovers;
     private final FailoverParts failover;
+    private final MovedBrokers moved;
 
     private Node(
             World world, NodeSettings settings, AdvertisedAddresses addresses, Guards guards, Home home,
@@ -125,6 +127,8 @@ public final class Node {
         this.failovers = new Failovers(world.clock());
         this.failover = new FailoverParts(failovers, new LeaderLease(world.clock(), this::appliedEnd),
                 new PinRequests(), new PlannedRequests(this::appliedEnd));
+        this.moved = new MovedBrokers(settings.nodeId(), settings.interBrokerListener(), world.network()::addresses,
+                world.clock());
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), world.memory(), plugins.quotas());
@@ -146,7 +150,7 @@ public final class Node {
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
                 elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard, containment, failovers,
-                FastFailover.shortensSessions(settings.settings()));
+                FastFailover.shortensSessions(settings.settings()), moved);
         this.controller = settings.isController() ? newController(features) : null;
         this.probes = new NodeProbes(this, world.loops(), metadataLog, home.replica(settings), broker,
                 broker == null ? null : newContacts());
@@ -178,7 +182,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(links(guards.networks().toBrokers()), home.clusterId(), elsewhere.controller(),
                         features, this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas,
-                        plugins, containment, audit, failover, guards.networks().principals()),
+                        plugins, containment, audit, failover, guards.networks().principals(), moved),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -390,6 +394,7 @@ public final class Node {
     private void heard(ClusterImage image) {
         guards.authentications().image(image);
         quotas.image(image);
+        moved.image(image);
         plugins.image(image);
         if (listenerChanges != null && ready.state() == Future.State.SUCCESS) listenerChanges.look(image);
     }
@@ -403,6 +408,11 @@ public final class Node {
 
     private void refused(short error, String why) {
         ready.completeExceptionally(new NodeRefused(error, why));
+    }
+
+    /// Whoever runs the node refreshes these, because that blocks.
+    public MovedBrokers movedBrokers() {
+        return moved;
     }
 
     /// The epoch of this broker's registration; -1 before it has one. On any thread.

@@ -54,6 +54,7 @@ public final class Server implements AutoCloseable {
     /// Null until they are opened.
     private HttpEndpoints endpoints;
     private NodeWatch watch;
+    private Periodic moveSearch;
     /// Null if callers use only the inter-broker listener.
     private Periodic addressSearch;
     /// Null without `moldau.backup.to`.
@@ -182,6 +183,8 @@ public final class Server implements AutoCloseable {
         watch = new NodeWatch(node, connection);
         if (hasBackups(node.settings())) watch.backups(backups = new BackupSchedule(world, node, connection).start());
         watch.start();
+        moveSearch = new Periodic(new JobGuard("moved brokers", node.containment()), () -> ADDRESS_SEARCH_MS,
+                node.movedBrokers()::refresh).start();
         List<String> outer = clients.outerListeners();
         if (!outer.isEmpty()) {
             addressSearch = new Periodic(new JobGuard("addresses", node.containment()), () -> ADDRESS_SEARCH_MS,
@@ -252,6 +255,7 @@ public final class Server implements AutoCloseable {
             if (longTurns != null) longTurns.close();
             if (backups != null) backups.close();
             if (watch != null) watch.close();
+            if (moveSearch != null) moveSearch.close();
             if (addressSearch != null) addressSearch.close();
             if (endpoints != null) endpoints.close();
             connection.close();

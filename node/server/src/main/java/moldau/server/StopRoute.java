@@ -77,6 +77,8 @@ final class StopRoute {
                 if (survey.unreachedBy(broker) instanceof List<Integer> unreached) check.contacts(broker, unreached);
                 else obstacles.add(StopCheck.unknownContacts(broker));
             }
+            check.moved(ContactSurvey.others(image, id).stream()
+                    .filter(each -> survey.hasMoved(each) || node.movedBrokers().has(each)).toList());
         }
         obstacles.addAll(0, check.obstacles());
         return new Verdict(obstacles, check.warnings());

@@ -3,7 +3,9 @@ package moldau.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.DescribeQuorumResponse.ReplicaState;
 
@@ -27,6 +29,7 @@ public final class StopCheck {
     private final List<String> quorumWarnings = new ArrayList<>();
     /// For each broker that some cannot reach, those that cannot.
     private final Map<Integer, List<String>> unreachedBy = new TreeMap<>();
+    private final Set<Integer> moved = new TreeSet<>();
 
     /// Counts partitions, and keeps the names of the first few.
     private static final class Tally {
@@ -98,6 +101,13 @@ public final class StopCheck {
         for (int each : unreached) unreachedBy.computeIfAbsent(each, _ -> new ArrayList<>()).add("" + broker);
     }
 
+    /// Clients find a broker's new address later than the other brokers do.
+    ///
+    /// @param brokers the remaining ones whose name has lately got another address
+    public void moved(List<Integer> brokers) {
+        moved.addAll(brokers);
+    }
+
     public static String unknownContacts(int broker) {
         return "broker " + broker + " has not said whether it reaches the other brokers";
     }
@@ -110,6 +120,7 @@ public final class StopCheck {
         copying.describe(found, "would lose the only whole replica during a reassignment");
         unreachedBy.forEach((broker, others) -> found.add("broker " + broker + " cannot be reached by "
                 + (others.size() == 1 ? "broker " : "brokers ") + String.join(", ", others)));
+        for (int each : moved) found.add("broker " + each + " has a new address, which clients may not know yet");
         return found;
     }
 

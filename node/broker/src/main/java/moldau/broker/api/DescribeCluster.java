@@ -66,8 +66,11 @@ public final class DescribeCluster implements Handler {
 
     private void answerAfterProbes(
             Request request, DescribeClusterRequest body, DescribeClusterResponse cluster, Responder responder) {
-        contacts.findUnreached(body.brokersToReach(), shards.on(request.loop()).image(), unreached ->
-                request.back(() -> observer.answer(request, body, cluster.withUnreachedBrokers(unreached), responder)));
+        contacts.findUnreached(body.brokersToReach(), shards.on(request.loop()).image(), unreached -> {
+            var probed = cluster.withUnreachedBrokers(unreached)
+                    .withMovedBrokers(contacts.moved(body.brokersToReach()));
+            request.back(() -> observer.answer(request, body, probed, responder));
+        });
     }
 
     private static List<DescribeClusterResponse.DeletedTopic> deletedTopics(ClusterImage image) {

@@ -3,7 +3,9 @@ package moldau.broker.remote;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import moldau.base.Endpoint;
 import moldau.state.cluster.BrokerImage;
@@ -19,6 +21,7 @@ import moldau.wire.message.Response;
 public final class ContactSurvey {
     private final List<Integer> asked;
     private final Map<Integer, List<Integer>> unreached = new ConcurrentSkipListMap<>();
+    private final Set<Integer> moved = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     /// On the way's loop.
     private int open;
@@ -60,7 +63,9 @@ public final class ContactSurvey {
         peers.to(id, new Endpoint(at.host(), at.port())).ask(request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                unreached.put(id, ((DescribeClusterResponse) response).unreachedBrokers());
+                var found = (DescribeClusterResponse) response;
+                moved.addAll(found.movedBrokers());
+                unreached.put(id, found.unreachedBrokers());
                 ended();
             }
 
@@ -82,6 +87,11 @@ public final class ContactSurvey {
 
     public List<Integer> asked() {
         return asked;
+    }
+
+    /// Whether any answer has named the broker as one of the [MovedBrokers].
+    public boolean hasMoved(int broker) {
+        return moved.contains(broker);
     }
 
     /// @return null if the broker has not answered

@@ -196,6 +196,12 @@ public final class Controller implements Machine<MetadataRecord> {
         suspects.connections(isConnected);
     }
 
+    /// Tells the controller which brokers clients may still look for at a former address. The periodic election of
+    /// preferred leaders passes them over. Before [#activate].
+    public void movedBrokers(IntPredicate hasMoved) {
+        suspects.movedBrokers(hasMoved);
+    }
+
     /// Tells `listener` of each planned change of leader that is made without its handover.
     public void onHandoverTimeout(PlannedChanges.Listener listener) {
         planned.listener(listener);

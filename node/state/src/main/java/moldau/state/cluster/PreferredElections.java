@@ -17,7 +17,7 @@ final class PreferredElections {
     private final IntPredicate isTrusted;
     private long deadlineMs = Machine.NEVER;
 
-    /// @param isTrusted false for a broker that was a suspect a moment ago
+    /// @param isTrusted false for a broker that was a suspect, or had another address, a moment ago
     PreferredElections(IntPredicate isTrusted) {
         this.isTrusted = isTrusted;
     }

@@ -45,9 +45,10 @@ final class Suspects {
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final PeerHealthReports reports = new PeerHealthReports(this::isOut);
-    private final PreferredElections preferredElections = new PreferredElections(this::mayLeadAgain);
+    private final PreferredElections preferredElections = new PreferredElections(this::mayLeadUnasked);
     private final Leases leases;
     private IntPredicate isConnected = _ -> false;
+    private IntPredicate hasMoved = _ -> false;
 
     private static final class Suspect {
         long epoch;
@@ -83,6 +84,10 @@ final class Suspects {
         this.isConnected = isConnected;
     }
 
+    void movedBrokers(IntPredicate hasMoved) {
+        this.hasMoved = hasMoved;
+    }
+
     void registered(int broker, long epoch) {
         if (suspects.get(broker) instanceof Suspect it && it.epoch != epoch) suspects.remove(broker);
     }
@@ -99,6 +104,10 @@ final class Suspects {
     /// Whether a preferred election may give the broker its leaderships back.
     boolean mayLeadAgain(int broker) {
         return !(suspects.get(broker) instanceof Suspect it) || it.mayLeadAgain;
+    }
+
+    private boolean mayLeadUnasked(int broker) {
+        return mayLeadAgain(broker) && !hasMoved.test(broker);
     }
 
     private boolean wasSuspectLately(int broker, long nowMs) {

@@ -390,6 +390,21 @@ class SuspectsTest {
     }
 
     @Test
+    void leadershipReturnsToAMovedBrokerOnlyWhenClientsCanFindIt() {
+        three();
+        stage.heartbeat(stage.beat(1).withWantFence(true));
+        stage.controller.movedBrokers(broker -> broker == 1);
+        pass(BEAT_MS);
+        assertEquals(Errors.NONE, join(1, 2, 3));
+
+        pass(20_000);
+        assertEquals(2, stage.partition("t", 0).leader());
+        stage.controller.movedBrokers(_ -> false);
+        pass(5_000);
+        assertEquals(1, stage.partition("t", 0).leader());
+    }
+
+    @Test
     void tooManyPinsPinEverythingAndARestartRemovesThem() {
         three();
         var many = IntStream.rangeClosed(0, LeaderPins.TOPICS_MAX).mapToObj(each -> new Uuid(7, each)).toList();

@@ -11,7 +11,7 @@ import moldau.trials.nodes.Member.Make;
 /// in place of this clone's classes.
 public final class HostNode {
     /// As the launcher sets it for a node.
-    static final String SHORT_NAME_CACHE = "-Dsun.net.inetaddr.ttl=1";
+    private static final String SHORT_NAME_CACHE = "-Dsun.net.inetaddr.ttl=1";
     private static final String INSTALLATION = System.getProperty("hosts.installation", "");
     private static final String LOG = "node.log";
 

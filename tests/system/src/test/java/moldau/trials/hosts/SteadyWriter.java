@@ -9,7 +9,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /// A program with Apache Kafka's producer and its defaults. It writes the numbers from 0 on to three partitions, until
-/// its input ends. Then it prints `written COUNT failed COUNT longest MILLISECONDS`.
+/// its input ends. Then it prints `written COUNT failed COUNT`. Each line of its input ends a phase, whose longest
+/// wait it prints.
 final class SteadyWriter {
     private static final int PAUSE_MS = 20;
 
@@ -17,8 +18,9 @@ final class SteadyWriter {
 
     /// @param arguments the bootstrap servers and the topic
     public static void main(String[] arguments) throws InterruptedException {
-        Thread input = Thread.ofPlatform().start(() -> new Scanner(System.in).hasNext());
         var longestMs = new AtomicLong();
+        Thread input = Thread.ofPlatform().start(() -> new Scanner(System.in).useDelimiter("\n").forEachRemaining(
+                phase -> System.out.println("longest wait in " + phase + ": " + longestMs.getAndSet(0) + " ms")));
         var failed = new AtomicInteger();
         int count = 0;
         try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", arguments[0]),
@@ -33,6 +35,6 @@ final class SteadyWriter {
                 input.join(PAUSE_MS);
             }
         }
-        System.out.println("written " + count + " failed " + failed + " longest " + longestMs);
+        System.out.println("written " + count + " failed " + failed);
     }
 }

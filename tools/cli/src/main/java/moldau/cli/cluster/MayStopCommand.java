@@ -103,18 +103,23 @@ final class MayStopCommand {
     /// That is no obstacle, because this command may run where not all brokers can be reached.
     private List<String> contacts(StopCheck check) {
         Links links = admin.links();
-        var others = new TreeMap<Integer, Endpoint>();
+        var asked = new TreeMap<Integer, Endpoint>();
         for (var each : links.metadata(List.of(), false).brokers()) {
-            if (each.nodeId() != node) others.put(each.nodeId(), new Endpoint(each.host(), each.port()));
+            asked.put(each.nodeId(), new Endpoint(each.host(), each.port()));
         }
-        if (others.size() < 2) return List.of();
-        var request = DescribeClusterRequest.DEFAULT.withBrokersToReach(List.copyOf(others.keySet()));
+        List<Integer> others = asked.keySet().stream().filter(each -> each != node).toList();
+        if (others.isEmpty()) return List.of();
+        // No broker knows of its own move, so the node itself is asked if only one would remain.
+        asked.remove(others.size() == 1 ? others.getFirst() : node);
+        var request = DescribeClusterRequest.DEFAULT.withBrokersToReach(others);
         var answers = new TreeMap<Integer, CompletableFuture<Response>>();
-        others.forEach((id, at) -> answers.put(id, links.ask(at, request, Short.MAX_VALUE, LinkTimes.SURVEY_MS)));
+        asked.forEach((id, at) -> answers.put(id, links.ask(at, request, Short.MAX_VALUE, LinkTimes.SURVEY_MS)));
         var silent = new ArrayList<String>();
         answers.forEach((id, answer) -> {
             try {
-                check.contacts(id, ((DescribeClusterResponse) links.await(answer)).unreachedBrokers());
+                var found = (DescribeClusterResponse) links.await(answer);
+                if (id != node) check.contacts(id, found.unreachedBrokers());
+                check.moved(found.movedBrokers());
             } catch (Refused | Unreachable _) {
                 silent.add(StopCheck.unknownContacts(id));
             }
