@@ -1,12 +1,13 @@
 # Sourced by `try`: the Helm chart, installed with racks, TLS and users in the cluster of kubernetes.sh. A producer writes
 # with acks=all during all changes. `chart` is the part that CI runs, and `chart_in_full` adds the slower scenarios.
 
-PODS=moldau-pods.shop.svc.cluster.local
+PODS=moldau-pods.kafka.svc.cluster.local
 
 chart() {
   install_chart
   start_load
   roll_by_probes
+  roll_by_the_guide
   end_load
 }
 
@@ -15,6 +16,7 @@ chart_in_full() {
   refuse_changes
   start_load
   roll_by_probes
+  roll_by_the_guide
   scale_up_and_down
   wait_while_another_pod_is_down
   lose_the_founders_volume
@@ -23,19 +25,19 @@ chart_in_full() {
   reinstall
 }
 
-k() { kubectl --namespace shop "$@"; }
+k() { kubectl --namespace kafka "$@"; }
 
 release() { # options of `helm upgrade`...
-  helm upgrade --install moldau "$CHART" --namespace shop --timeout 10m --values "$WORK/values.json" "$@"
+  helm upgrade --install moldau "$CHART" --namespace kafka --timeout 10m --values "$WORK/values.json" "$@"
 }
 
 # The user admin, through the Service, as an application connects.
 client() {
-  inside KAFKA_OPTS='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1' moldau "$@" \
-    -b moldau.shop.svc.cluster.local:9092 --command-config /home/appuser/admin.properties
+  as_application KAFKA_OPTS='-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=1' moldau "$@" \
+    -b moldau.kafka.svc.cluster.local:9092 --command-config /home/appuser/admin.properties
 }
 
-probe() { inside wget -q -O - "http://moldau-$1.$PODS:9404/$2"; }
+probe() { as_application wget -q -O - "http://moldau-$1.$PODS:9404/$2"; }
 
 rolled_out() { k rollout status statefulset/moldau --timeout 10m > /dev/null; }
 
@@ -47,7 +49,7 @@ explain_failure() {
 }
 
 publish_certificate() {
-  issue_certificate node /O=Shop/CN=moldau "DNS:*.$PODS,DNS:moldau.shop.svc.cluster.local,DNS:*.kafka.test"
+  issue_certificate node /O=Shop/CN=moldau "DNS:*.$PODS,DNS:moldau.kafka.svc.cluster.local,DNS:*.kafka.test"
   k create secret generic tls --from-file tls.crt="$WORK/node.crt" --from-file tls.key="$WORK/node.key" \
     --from-file "$WORK/ca.crt" --dry-run=client -o json | k apply --validate=false -f - > /dev/null
 }
@@ -192,8 +194,8 @@ never_fell_below_min_isr() {
   inside kafka-dump-log.sh --cluster-metadata-decoder --files /tmp/00000000000000000000.log \
     | grep -o '"isr":\[[0-9,]*\]' > "$WORK/isrs"
   CHANGES=$(wc -l < "$WORK/isrs")
-  # Each of the three restarts has shrunk and grown each of the twelve ISRs.
-  ((CHANGES >= 72)) || fail "the metadata log has only $CHANGES ISRs"
+  # Each of the six restarts has shrunk and grown each of the twelve ISRs.
+  ((CHANGES >= 144)) || fail "the metadata log has only $CHANGES ISRs"
   ! grep -v , "$WORK/isrs" || fail "a partition fell below min.insync.replicas"
 }
 
@@ -212,6 +214,26 @@ roll_by_probes() {
   step "a rolling update has replaced all pods, and waited for their names"
 }
 
+# The pods have their preStop hook now, as with the chart's defaults.
+roll_by_the_guide() {
+  local commands id
+  commands=$(sed -n '/^## Upgrade/,/^## /{/^helm /p; /^kubectl /p}' "$CLONE/docs/operate/kubernetes.md")
+  [ -n "$commands" ] || fail "the guide prints no rolling update"
+  touch "$WORK/names-lag"
+  (cd "$CLONE" && bash -ec "$commands" > /dev/null)
+  rm "$WORK/names-lag"
+  [ "$(grep -c 'moldau-[0-9] is found' "$WORK/kubelet.log")" = 6 ] || fail "the guide's commands have not replaced every pod"
+  for id in 1 0; do
+    (($(last_time_of "moldau-$id gets SIGTERM") - $(last_time_of "moldau-$((id + 1)) is found") >= 30)) \
+      || fail "moldau-$id stopped while a Java client could have the old address of moldau-$((id + 1))"
+  done
+  # Later changes must not take the guide's setting back, which would restart the pods.
+  helm get values moldau --namespace kafka -o json > "$WORK/values.json"
+  step "the guide's rolling update has also waited until clients could find each new pod"
+}
+
+last_time_of() { date +%s -d "$(grep "$1" "$WORK/kubelet.log" | tail -1 | cut -d' ' -f1)"; } # event
+
 has_replicas() { client broker ls | awk -v id="$1" '$1 == id && $4 > 0 { found = 1 } END { exit !found }'; }
 
 has_pods() { [ "$(k get pods -l app.kubernetes.io/component=node -o name | wc -l)" = "$1" ]; }
@@ -229,7 +251,7 @@ scale_up_and_down() {
     grep -q '3 of 3 nodes run;.* 0 without a leader, 0 with' "$WORK/status" || fail "after scaling down: $(cat "$WORK/status")"
     step "a fourth broker got replicas by itself, and was drained and unregistered, for the $round time"
   done
-  [ "$(grep -c 'moldau-[012] gets SIGTERM' "$WORK/kubelet.log")" = 3 ] || fail "scaling has restarted a pod"
+  [ "$(grep -c 'moldau-[012] gets SIGTERM' "$WORK/kubelet.log")" = 6 ] || fail "scaling has restarted a pod"
 }
 
 is_replaced() { # pod, its earlier uid
@@ -244,7 +266,7 @@ wait_while_another_pod_is_down() {
   old=$(uid_of moldau-1)
   k cordon a-1 a-2 b-1 c-1 > /dev/null
   k delete pod moldau-2 > /dev/null
-  refused "disruption budget" k create --raw /api/v1/namespaces/shop/pods/moldau-1/eviction -f - \
+  refused "disruption budget" k create --raw /api/v1/namespaces/kafka/pods/moldau-1/eviction -f - \
     <<< '{"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": "moldau-1"}}'
   k delete pod moldau-1 --wait=false > /dev/null
   sleep 10
@@ -283,7 +305,7 @@ renew_the_certificate() {
 
 reinstall() {
   local began=$SECONDS
-  helm uninstall moldau --namespace shop > /dev/null
+  helm uninstall moldau --namespace kafka > /dev/null
   eventually "the pods are gone" has_pods 0
   ((SECONDS - began < 250)) || fail "a preStop hook has held up the uninstallation"
   release > /dev/null

@@ -1,15 +1,15 @@
 """Stands in for the kubelets and the DNS of a Kubernetes cluster, where there is no container engine.
 
 Each container of a scheduled pod runs as a process in the unpacked image, with its own mounts, user, variables, probes
-and preStop hook. Pods share one network, in which each start of a pod gets a new loopback address. While the
+and preStop hook. Each pod is a new host of kube_network.py, with a new address. While the
 file `names-lag` is in the state directory, the name of a replaced pod keeps its old address until a few seconds after
-the new pod's replicas are in sync, as it does in the cache of a name server.
+the new pod's replicas are in sync, as it does in the cache of a name server. The file `application-host` there has
+the words that run a command on one more host.
 
     kubelet.py API_PORT CREDENTIALS_DIRECTORY IMAGE_ROOT STATE_DIRECTORY [IMAGE_VARIABLE=value...]
 """
 import base64
 import http.client
-import itertools
 import json
 import os
 import re
@@ -23,6 +23,8 @@ import time
 import traceback
 from pathlib import Path
 
+from kube_network import ROUTER, Host, NameServer
+
 PORT = int(sys.argv[1])
 CREDENTIALS, ROOT, STATE = map(Path, sys.argv[2:5])
 IMAGE_VARIABLES = dict(each.split("=", 1) for each in sys.argv[5:])
@@ -30,7 +32,7 @@ TLS = ssl.create_default_context(cafile=CREDENTIALS / "ca.crt")
 TICK = 0.05
 NAME_LAG_SECONDS = 4
 
-addresses = (f"127.1.{n // 250}.{n % 250 + 1}" for n in itertools.count())
+name_server = NameServer()
 pods = {}
 latest_addresses = {}
 services = {}
@@ -38,7 +40,7 @@ lock = threading.Lock()
 
 
 def request(method, path, body=None, content_type="application/json"):
-    connection = http.client.HTTPSConnection("127.0.0.1", PORT, context=TLS)
+    connection = http.client.HTTPSConnection(ROUTER, PORT, context=TLS)
     headers = {"Authorization": "Bearer " + (CREDENTIALS / "token").read_text().strip(), "Content-Type": content_type}
     connection.request(method, "/api/v1/" + path, None if body is None else json.dumps(body), headers)
     return connection.getresponse()
@@ -76,12 +78,13 @@ def in_background(function, *arguments):
 
 def write(file, content):
     file.with_name(".new").write_bytes(content)
+    file.with_name(".new").chmod(0o644)
     file.with_name(".new").replace(file)
 
 
 def publish_names():
     with lock:
-        lines = ["127.0.0.1 localhost box"]
+        names = {"kubernetes.default.svc.cluster.local": [ROUTER]}
         for service in services.values():
             spec, metadata = service["spec"], service["metadata"]
             name = f"{metadata['name']}.{metadata['namespace']}.svc.cluster.local"
@@ -89,10 +92,10 @@ def publish_names():
                 is_selected = "selector" in spec and spec["selector"].items() <= pod.metadata["labels"].items()
                 is_serving = pod.is_ready and not pod.is_deleted.is_set()
                 if is_selected and (is_serving or spec.get("publishNotReadyAddresses")):
-                    lines.append(f"{pod.address} {name}")
+                    names.setdefault(name, []).append(pod.address)
                     if pod.spec.get("subdomain") == metadata["name"]:
-                        lines.append(f"{pod.named_address} {pod.spec['hostname']}.{name}")
-        write(ROOT / "etc/hosts", "\n".join(lines + [""]).encode())
+                        names[f"{pod.spec['hostname']}.{name}"] = [pod.named_address]
+        name_server.names = names
 
 
 class Probe:
@@ -130,7 +133,8 @@ class Pod:
         self.metadata, self.spec = pod["metadata"], pod["spec"]
         self.name = self.metadata["name"]
         self.namespace = "namespaces/" + self.metadata["namespace"]
-        self.address = next(addresses)
+        self.host = Host(self.name)
+        self.address = self.host.address
         is_lagging = (STATE / "names-lag").exists()
         self.named_address = latest_addresses.get(self.name, self.address) if is_lagging else self.address
         self.name_timer = None
@@ -142,7 +146,8 @@ class Pod:
         self.volumes = {}
 
     def note(self, text):
-        print(time.strftime("%T"), self.name, text, flush=True)
+        # One write keeps the lines of several threads apart.
+        print(f"{time.strftime('%FT%T%z')} {self.name} {text}\n", end="", flush=True)
 
     def report(self, phase, is_ready=False):
         self.is_ready = is_ready
@@ -156,8 +161,8 @@ class Pod:
 
     def update_name_soon(self):
         def update():
-            self.named_address = self.address
             self.note("is found at its new address")
+            self.named_address = self.address
             publish_names()
         if self.named_address != self.address and not self.name_timer:
             self.name_timer = threading.Timer(NAME_LAG_SECONDS, update)
@@ -195,7 +200,7 @@ class Pod:
 
     def variables(self, container):
         fields = {"metadata.name": self.name, "status.podIP": self.address, "spec.nodeName": self.spec["nodeName"]}
-        found = dict(IMAGE_VARIABLES, HOME="/home/appuser", KUBERNETES_SERVICE_HOST="127.0.0.1",
+        found = dict(IMAGE_VARIABLES, HOME="/home/appuser", KUBERNETES_SERVICE_HOST=ROUTER,
                      KUBERNETES_SERVICE_PORT=str(PORT))
         for each in container.get("env", []):
             field = each.get("valueFrom", {}).get("fieldRef", {}).get("fieldPath")
@@ -204,7 +209,8 @@ class Pod:
 
     def start(self, container, command):
         root = shlex.quote(str(ROOT))
-        steps = [f"mount --rbind {root} {root}"]
+        steps = [f"mount --rbind {root} {root}",
+                 shlex.join(["mount", "--bind", str(self.directory / "hosts"), str(ROOT / "etc/hosts")])]
         for mount in container["volumeMounts"]:
             target = ROOT / mount["mountPath"].lstrip("/")
             target.mkdir(parents=True, exist_ok=True)
@@ -215,8 +221,8 @@ class Pod:
         variables = [f"{name}={value}" for name, value in self.variables(container).items()]
         steps.append(f"exec chroot --userspec={self.user} {root} " + shlex.join(["env", "-i", *variables, *command]))
         with open(STATE / "logs" / f"{self.name}.log", "ab") as log:
-            return subprocess.Popen(["unshare", "--mount", "sh", "-ec", "\n".join(steps)], stdin=subprocess.DEVNULL,
-                                    stdout=log, stderr=log, start_new_session=True)
+            return subprocess.Popen([*self.host.entry, "unshare", "--mount", "sh", "-ec", "\n".join(steps)],
+                                    stdin=subprocess.DEVNULL, stdout=log, stderr=log, start_new_session=True)
 
     def supervise(self, container, process):
         """Runs the probes until the process ends, fails a probe, or the pod is deleted."""
@@ -268,7 +274,15 @@ class Pod:
             self.is_deleted.wait(5)
         return False
 
+    def write_hosts_file(self):
+        """A pod finds its own name without the name server."""
+        names = self.name
+        if "subdomain" in self.spec:
+            names = f"{self.name}.{self.spec['subdomain']}.{self.metadata['namespace']}.svc.cluster.local {names}"
+        write(self.directory / "hosts", f"127.0.0.1 localhost\n{self.address} {names}\n".encode())
+
     def run(self):
+        self.write_hosts_file()
         for volume in self.spec["volumes"]:
             self.fill(volume)
         self.report("Pending")
@@ -277,6 +291,7 @@ class Pod:
             self.report("Running")
             (container,) = self.spec["containers"]
             succeeded = self.run_container(container, False)
+        self.host.remove()
         self.report("Succeeded" if succeeded else "Failed")
         self.is_deleted.wait()
         with lock:
@@ -325,5 +340,8 @@ def on_service(kind, service):
 
 
 (STATE / "logs").mkdir(parents=True, exist_ok=True)
+write(ROOT / "etc/resolv.conf", f"nameserver {ROUTER}\n".encode())
+write(STATE / "application-host", "\n".join(Host("box").entry).encode())
+in_background(name_server.serve)
 in_background(watch, "services", on_service)
 watch("pods", on_pod)

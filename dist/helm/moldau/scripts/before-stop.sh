@@ -2,10 +2,13 @@
 # Kubernetes goes on with one while another pod is down.
 set -u
 
-# The pod's name stops resolving when the release is uninstalled, and nothing is left to wait for then.
 ask() { timeout 10 wget -q -Y off -O /dev/null "http://$POD_NAME.$POD_DOMAIN:9404/$1" 2>&1; }
 
-while ((SECONDS < $1)) && [[ $(ask may-stop) == *' 503 '* ]] && ask live > /dev/null; do
+# Nothing is left to wait for when the release is uninstalled. The name of its Service stops resolving then, while the
+# pod's own name stays in /etc/hosts. A name server that is down proves nothing.
+is_uninstalled() { getent hosts "kubernetes.default.${POD_DOMAIN#*.*.}" && ! getent hosts "$POD_DOMAIN"; } > /dev/null
+
+while ((SECONDS < $1)) && ! is_uninstalled && [[ $(ask may-stop) == *' 503 '* ]] && ask live > /dev/null; do
   sleep 1
 done
 exit 0

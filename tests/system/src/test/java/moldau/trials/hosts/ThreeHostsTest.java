@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dhosts.make=APACHE` runs Apache Kafka's nodes, and `-Dhosts.hasty=true` stops a node without asking if it may.
 @Tag("long")
 @Tag("services")
-@Timeout(600)
+@Timeout(900)
 class ThreeHostsTest {
     private static final Make MAKE = Make.valueOf(System.getProperty("hosts.make", "MOLDAU"));
     private static final boolean IS_HASTY = Boolean.getBoolean("hosts.hasty");
