@@ -112,8 +112,8 @@ class LagTallyTest {
     void anOffsetBeyondTheEndIsUnknownAndNotFinished() throws IOException {
         for (int partitionsMax : new int[] {99, 1}) {
             List<String> all = series(new LagTally.Limits(99, partitionsMax), group("g", 0, 0, Long.MAX_VALUE, 29));
-            assertTrue(all.containsAll(List.of("moldau_lag_unknown_partitions 1", "moldau_lag_incomplete{g,records} 1")),
-                    "" + all);
+            assertTrue(all.containsAll(
+                    List.of("moldau_lag_unknown_partitions 1", "moldau_lag_incomplete{g,records} 1")), "" + all);
         }
     }
 

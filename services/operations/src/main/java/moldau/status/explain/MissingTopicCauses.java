@@ -13,12 +13,16 @@ import moldau.client.GroupDescription.Member;
 import moldau.client.TopicPartition;
 import moldau.status.MemberFetches;
 import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterResponse.ClientPage;
 import moldau.wire.message.DescribeClusterResponse.Miss;
+import moldau.wire.observer.MembershipChange;
 import moldau.wire.observer.TopicFingerprint;
 
 /// Finds a topic that a member wants and does not get. Such a topic has no lag, so the group would look well.
 record MissingTopicCauses(Inquest it) {
 
+    /// The default of librdkafka's `topic.metadata.refresh.interval.ms`.
+    private static final long REFRESH_MS = 300_000;
     private static final String REMEDY =
             "Check the spelling. Create the topic, or let the consumer's user describe it.";
 
@@ -29,6 +33,21 @@ record MissingTopicCauses(Inquest it) {
         for (Member member : it.now.members()) {
             if (subscribes(member, present) || asks(member)) return;
         }
+        long observedMs = it.now.fetches().observed().byBroker().values().stream().mapToLong(ClientPage::observedMs)
+                .min().orElse(REFRESH_MS);
+        if (observedMs < REFRESH_MS && it.now.members().stream().anyMatch(each -> hasAskedEarlier(each, observedMs))) {
+            it.facts.add("Whether librdkafka misses a subscribed topic is not known for another "
+                    + span(REFRESH_MS - observedMs) + ", because a broker has just started.");
+        }
+    }
+
+    /// librdkafka asks for its whole subscription when it joins, but not when it connects again.
+    private boolean hasAskedEarlier(Member member, long observedMs) {
+        boolean isLibrdkafka = it.now.fetches().clients(it.now.group().group(), member).stream()
+                .anyMatch(each -> each.software().equals("librdkafka") || each.software().startsWith("confluent-"));
+        return isLibrdkafka && it.now.activity().events().stream()
+                .filter(each -> MembershipChange.of(each.change()) == MembershipChange.JOINED)
+                .noneMatch(each -> each.memberId().equals(member.id()) && each.ageMs() < observedMs);
     }
 
     private boolean subscribes(Member member, Set<String> present) {

@@ -42,6 +42,7 @@ class GroupExplanationTest {
     private String protocol = "consumer";
     private String state = "Stable";
     private String host = "h";
+    private String software = "";
     private String lookalike;
     private long stable = 100;
     private long committed = 40;
@@ -64,7 +65,7 @@ class GroupExplanationTest {
         var observed = new ObservedClients(new TreeMap<>(), new TreeMap<>());
         if (activity.isCoordinator()) {
             observed.byBroker().put(1, ClientPage.DEFAULT.withClients(List.of(Client.DEFAULT.withClientId("rdkafka")
-                    .withHost(host).withMisses(misses).withReaders(List.of(readers)))));
+                    .withSoftware(software).withHost(host).withMisses(misses).withReaders(List.of(readers)))));
         }
         var group = new GroupDescription("g", GroupDescription.Type.CLASSIC, protocol, state, "", 0, 0, members);
         var partitions = new TreeMap<>(others);
@@ -118,6 +119,16 @@ class GroupExplanationTest {
         assertEquals("CAUSE_NOT_VISIBLE", causes(AHEAD));
         host = "another";
         assertEquals("NOT_STUCK", causes(AHEAD));
+    }
+
+    @Test
+    void aBrokerThatIsYoungerThanAMemberCannotRuleOutAMissingTopic() {
+        committed = end;
+        software = "librdkafka";
+
+        List<String> facts = GroupExplanation.of(sample(0, AHEAD), sample(10_000, AHEAD)).facts();
+
+        assertTrue(facts.getLast().startsWith("Whether librdkafka misses a subscribed topic is not known"), "" + facts);
     }
 
     @Test
