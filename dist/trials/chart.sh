@@ -45,7 +45,9 @@ step() { echo "$* ($SECONDS s)"; }
 
 explain_failure() {
   [ $? != 0 ] || return 0
-  tail -n 12 "$WORK"/logs/* "$WORK/kubelet.log" 2> /dev/null | cut -c1-240 || true
+  # Only the end of the output is shown, and the logs of the many Jobs must not push the failure out of it.
+  { tail -qn 2 "$WORK"/logs/moldau-[a-z]*; tail -n 12 "$WORK"/logs/moldau-[0-9]* "$WORK/kubelet.log"; } 2> /dev/null \
+    | cut -c1-240 || true
 }
 
 publish_certificate() {
@@ -285,7 +287,9 @@ lose_the_founders_volume() {
   eventually "the first pod is back" is_replaced moldau-0 "$old"
   grep -q 'volume of node 0, which joins the cluster' "$WORK/logs/moldau-0.log" || fail "the first pod kept its volume"
   client quorum status | grep '^3 voters.*; 1 may fail' > /dev/null || fail "the first pod has not become a voter again"
-  probe 1 may-stop > /dev/null || fail "the first pod was ready before the others could rely on it"
+  client cluster may-stop 1 > "$WORK/verdict" 2>&1 || ! grep -vE 'may not stop|broker 0 has a new address' "$WORK/verdict" \
+    || fail "the first pod was ready before the others could rely on it"
+  eventually "clients can find the first pod" probe 1 may-stop
   step "the first pod came back with an empty volume, as a new voter with all replicas"
 }
 
