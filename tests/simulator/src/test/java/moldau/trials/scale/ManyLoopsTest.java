@@ -33,6 +33,8 @@ class ManyLoopsTest {
     /// Each directory gets so many logs that a shutdown syncs them together.
     private static final int PARTITIONS = 540;
     private static final int TRANSACTIONS = 60;
+    private static final String FETCHERS = "broker-#-fetcher-#";
+    private static final int FETCHER_LANES = 3;
 
     /// What the first broker did.
     ///
@@ -80,16 +82,16 @@ class ManyLoopsTest {
         effort.longestLanes.put(phase, cluster.host(1).life().takeLongestLane());
     }
 
+    /// Replication has a ceiling instead. Its connections grow up to [Loops#CONNECTED_MAX] loops, and a fetcher opens
+    /// its second and third only when it needs them.
     @Test
     void connectionsDoNotGrow() {
-        Map<String, Integer> few = connections(Loops.CONNECTED_MAX);
+        Map<String, Integer> few = connections(4);
         Map<String, Integer> many = connections(MANY);
         String both = "few loops: " + few + ", many: " + many;
 
         assertTrue(few.containsKey("broker-#-txn-#"), both);
-        // A fetcher opens its second and third connection only when it needs them, which is a matter of timing.
-        int ofFewFetchers = 3 * Loops.CONNECTED_MAX * BROKERS * (BROKERS - 1);
-        assertTrue(few.put("broker-#-fetcher-#", ofFewFetchers) <= ofFewFetchers, both);
+        assertTrue(many.remove(FETCHERS) <= FETCHER_LANES * Loops.CONNECTED_MAX * BROKERS * (BROKERS - 1), both);
         many.forEach((kind, count) -> assertTrue(count <= few.getOrDefault(kind, 0), kind + " with " + both));
     }
 
