@@ -33,6 +33,8 @@ public final class PeerLine {
     private Map<Api, ApiVersionsResponse.ApiVersion> carriedVersions;
     /// Closes the connections of a detour; null while there are none.
     private Loop.Timer detourTimer;
+    /// Of the detour in which the line has last fetched.
+    private long detourEndMs = PeerRoute.NO_DETOUR;
 
     /// @param node null if anybody at the address will do
     /// @param versionMax of the request
@@ -83,8 +85,18 @@ public final class PeerLine {
 
     private void send(Target to, FetchRequest request, Link.Reply reply) {
         fetch = fetchPlace == null ? null : new CarriedCall(this, fetchPlace, to, request, reply, true);
-        if (fetch == null) askDirectly(to, request, reply);
+        if (fetch == null) fetchDirectly(to, request, reply);
         else carry(fetch);
+    }
+
+    /// Each detour takes a new connection, which sends nothing before the node has greeted it. A leader that was paused
+    /// and deposed would otherwise find a fetch and its repetition, and conclude that it still has its follower.
+    private void fetchDirectly(Target to, FetchRequest request, Link.Reply reply) {
+        if (detourEndMs != route.detourEndMs(to.at())) {
+            detourEndMs = route.detourEndMs(to.at());
+            own.drop(to.at());
+        }
+        askDirectly(to, request, reply);
     }
 
     /// Says that the fetch under way is out of date. It then ends with the node's next response, even without news.

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 /// whose response is late makes a detour: it uses connections of its own to that node for a while.
 public final class PeerRoute {
     static final long DETOUR_MS = 30_000;
+    static final long NO_DETOUR = Long.MIN_VALUE;
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRoute.class);
 
@@ -68,14 +69,19 @@ public final class PeerRoute {
 
     /// @return null if the loop sends the request itself
     Carrier.Place place(Endpoint at, Addressee fetchedFrom) {
-        if (!isShared(at) || detourEndsMs.getOrDefault(at, Long.MIN_VALUE) > way.clock().nowMs()) return null;
+        if (!isShared(at) || detourEndMs(at) > way.clock().nowMs()) return null;
         return new Carrier.Place(carriers.of(way.loop(), at, groupsWanted), terms.purpose(), at, fetchedFrom);
+    }
+
+    /// When the latest detour to that address ends, which also tells it from the others.
+    long detourEndMs(Endpoint at) {
+        return detourEndsMs.getOrDefault(at, NO_DETOUR);
     }
 
     void beginDetour(Endpoint at) {
         long nowMs = way.clock().nowMs();
         LOG.debug("A response from {} is late, so {} uses connections of its own for a while", at, way.clientId());
         detourEndsMs.values().removeIf(endMs -> endMs <= nowMs);
-        detourEndsMs.put(at, nowMs + DETOUR_MS);
+        detourEndsMs.putIfAbsent(at, nowMs + DETOUR_MS);
     }
 }

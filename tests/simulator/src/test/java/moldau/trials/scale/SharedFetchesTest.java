@@ -6,12 +6,16 @@ import static moldau.trials.scale.TwoDiskCluster.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.batch.Head;
+import moldau.wire.message.Api;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +105,29 @@ class SharedFetchesTest {
 
         cluster.universe.run(70 * SECOND);
         assertBelow(40, longestWaitMs(cluster.ledBy(1, topic)));
+    }
+
+    /// A leader that wakes takes a second fetch for proof that the follower has read its response to the first.
+    @Test
+    void noFetchIsRepeatedIntoTheSocketsOfAPausedLeader() {
+        var fetches = new AtomicInteger();
+        cluster.universe.fabric().tap(() -> bytes -> {
+            boolean isOfFollower = new String(bytes, StandardCharsets.ISO_8859_1).contains("broker-2-fetcher");
+            if (isOfFollower && ByteBuffer.wrap(bytes).getShort(Integer.BYTES) == Api.FETCH.key()) {
+                fetches.incrementAndGet();
+            }
+        });
+        cluster.settings.put("moldau.fast.failover", "false");
+        start("replicated");
+
+        // The second pause comes soon after the end of the detour that the first has caused.
+        for (int pause = 1; pause <= 2; pause++) {
+            assertTrue(fetches.getAndSet(0) > 0);
+            cluster.host(1).pause(3 * SECOND);
+            cluster.universe.run(3 * SECOND + 1_000);
+            assertEquals(0, fetches.get(), "in pause " + pause);
+            cluster.universe.run(35 * SECOND);
+        }
     }
 
     @Test
