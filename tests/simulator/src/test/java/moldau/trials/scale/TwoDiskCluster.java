@@ -131,6 +131,11 @@ final class TwoDiskCluster {
                 .withReplicationFactor((short) brokers.size()).withConfigs(all.toList());
         await(ask(1, CreateTopicsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(List.of(topic))));
         universe.run(SECOND);
+        return topic(name);
+    }
+
+    /// Returns the topic as the controller has it now.
+    TopicImage topic(String name) {
         return nodes.get(CONTROLLER).image().topic(name);
     }
 
