@@ -31,7 +31,6 @@ public final class AgedRoll {
     /// Whether the active segment has to roll before a batch with this timestamp.
     boolean isDue(long timestampMs, long nowMs) {
         if (!isAged(timestampMs, nowMs)) return false;
-        if (log.bench().rollPace == null) return true;
         if (!isPostponed()) {
             if (takeTurn(nowMs)) return true;
             postponed = log.segments.active();
@@ -71,7 +70,7 @@ public final class AgedRoll {
 
     /// @return whether the pace has room for this roll now
     public boolean takeTurn(long nowMs) {
-        return log.bench().rollPace.take(nowMs);
+        return log.bench().rollPace == null || log.bench().rollPace.take(nowMs);
     }
 
     /// Creates the index files that the roll will complete. The roll's marker, the new segment and the seal cannot be

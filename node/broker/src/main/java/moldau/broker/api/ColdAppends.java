@@ -8,7 +8,6 @@ import java.util.Map;
 import moldau.base.Buffers;
 import moldau.base.Loop;
 import moldau.base.Work;
-import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.TopicImage;
@@ -53,13 +52,7 @@ final class ColdAppends {
 
     /// @return null if nothing has to be loaded
     private Work.Job endLoad(Partition partition) {
-        if (partition == null || !partition.isLeader()) return null;
-        try {
-            return partition.recentWrites().isQuiet(shard.clock().nowMs()) ? partition.log().endLoad() : null;
-        } catch (DiskFault _) {
-            // The append meets the same fault, and reports it.
-            return null;
-        }
+        return partition == null || !partition.isLeader() ? null : shard.coldReads().endLoad(partition);
     }
 
     private List<Held> begin(Partition partition, Work.Job load) {

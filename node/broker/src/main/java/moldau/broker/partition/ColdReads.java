@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Disk;
+import moldau.base.Work;
+import moldau.base.fault.DiskFault;
 import moldau.log.Log;
 import moldau.log.LogRead;
 import moldau.wire.Uuid;
@@ -81,6 +83,16 @@ public final class ColdReads {
         });
         loading.put(place, range.bytes());
         return range.bytes();
+    }
+
+    /// As [Log#endLoad], but only a quiet log is checked.
+    public Work.Job endLoad(Partition partition) {
+        try {
+            return partition.recentWrites().isQuiet(shard.clock().nowMs()) ? partition.log().endLoad() : null;
+        } catch (DiskFault _) {
+            // The append meets the same fault, and reports it.
+            return null;
+        }
     }
 
     private void wakeCrowdedOut() {

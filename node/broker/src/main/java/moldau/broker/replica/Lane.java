@@ -100,7 +100,7 @@ final class Lane {
         underWay = new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                if (underWay == this) fetcher.guard().run(() -> heard((FetchResponse) response));
+                if (underWay == this) fetcher.guard().run(() -> arrived((FetchResponse) response));
             }
 
             @Override
@@ -119,6 +119,13 @@ final class Lane {
         portion.missed();
         LOG.debug("No response from broker {}: {}", fetcher.leader(), why);
         fetcher.failed(lost, why);
+    }
+
+    private void arrived(FetchResponse response) {
+        Link.Reply fetch = underWay;
+        ColdResponse.whenCached(all.shard(), response, this::find, cached -> {
+            if (underWay == fetch) fetcher.guard().run(() -> heard(cached));
+        });
     }
 
     private void heard(FetchResponse answer) {

@@ -9,6 +9,7 @@ import moldau.broker.partition.Shard;
 import moldau.log.LogRead;
 import moldau.log.Removal;
 import moldau.log.Retention;
+import moldau.log.RollPace;
 
 /// Applies retention to a shard's logs, with one slice in each turn of the event loop. The partitions take turns, so
 /// that thousands of expired segments in one of them hold up no other. On the shard's loop.
@@ -23,6 +24,8 @@ public final class RetentionQueue {
     private final Set<Partition> reading = new HashSet<>();
     private final Set<Partition> awaitingFlush = new HashSet<>();
     private boolean isScheduled;
+    /// Whether the latest slice has rolled a segment although the [RollPace] had no room.
+    private boolean isAheadOfPace;
     private boolean isStopped;
 
     RetentionQueue(Shard shard, Consumer<Removal> deleteLater) {
@@ -47,8 +50,15 @@ public final class RetentionQueue {
 
     private void schedule() {
         if (isScheduled || isStopped || due.isEmpty()) return;
-        shard.loop().insist(this::turn);
+        if (isAheadOfPace) pause();
+        else shard.loop().insist(this::turn);
         isScheduled = true;
+    }
+
+    /// It does not wait until the pace has room, because other rolls could then keep a full disk from being freed.
+    private void pause() {
+        isAheadOfPace = false;
+        shard.loop().at(shard.clock().nanosIn(RollPace.PERIOD_MS), this::turn);
     }
 
     private void turn() {
@@ -80,7 +90,9 @@ public final class RetentionQueue {
         if (slice.read() != null) read(partition, slice.read());
         else if (slice.hasMore() || hasCopyShrunk) due.add(partition);
         else if (slice.awaitsFlush()) addAfterFlush(partition);
-        return slice.removal() != null || hasCopyShrunk || partition.log().activeBaseOffset() != activeBefore;
+        boolean hasRolled = partition.log().activeBaseOffset() != activeBefore;
+        isAheadOfPace = hasRolled && !partition.log().agedRoll().takeTurn(shard.wallMs());
+        return slice.removal() != null || hasCopyShrunk || hasRolled;
     }
 
     /// The periodic flush comes within a second, whereas the next check of retention may be minutes away.

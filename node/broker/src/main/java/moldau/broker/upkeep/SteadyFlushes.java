@@ -18,12 +18,16 @@ import moldau.log.ResumePointWrite;
 ///
 /// A log directory flushes one log at a time, however many shards there are, and the one with the most bytes first. It
 /// then rests for as long as that took. So a slow disk gets fewer flushes, and stays free for those that writes wait
-/// for.
+/// for. If hundreds of logs wait, it flushes a few together, whose fsyncs share the file system's commits.
 public final class SteadyFlushes {
-    /// A flush takes four fsyncs, so a directory gets at most a hundred in a second.
+    /// A flush takes four fsyncs, so one log at a time makes at most a hundred in a second.
     private static final long PERIOD_MS_MIN = 40;
     /// A flush that takes longer has written many bytes, which the system would have had to write anyway.
     private static final long REST_MS_MAX = 1_000;
+    /// One at a time, so many logs take 20 seconds on a fast disk. A turn takes one more log for each such number.
+    private static final int WAITING_PER_FLUSH = 500;
+    /// Half of a directory's threads stay free for other work.
+    private static final int TOGETHER_MAX = 4;
 
     private final Map<LogDir, Line> lines = new TreeMap<>();
 
@@ -33,6 +37,9 @@ public final class SteadyFlushes {
     private static final class Line {
         final PriorityQueue<Due> waiting = new PriorityQueue<>(Comparator.comparingInt(Due::bytes).reversed());
         boolean isBusy;
+        /// How many logs of the current turn are not done, and the longest time that one took; -1 if none was flushed.
+        int running;
+        long tookMs;
     }
 
     /// Lines up the logs of a shard that have had new bytes for `ageMs`. On the shard's loop.
@@ -57,25 +64,33 @@ public final class SteadyFlushes {
     }
 
     private synchronized void next(Line line) {
-        Due due = line.waiting.poll();
-        line.isBusy = due != null;
-        if (due != null) due.partition.shard().loop().insist(() -> takeTurn(due, line));
+        line.isBusy = !line.waiting.isEmpty();
+        line.running = Math.min(TOGETHER_MAX, (line.waiting.size() + WAITING_PER_FLUSH - 1) / WAITING_PER_FLUSH);
+        line.tookMs = -1;
+        for (int i = line.running; i > 0; i--) {
+            Due due = line.waiting.remove();
+            due.partition.shard().loop().insist(() -> takeTurn(due, line));
+        }
     }
 
     private void takeTurn(Due due, Line line) {
         Shard shard = due.partition.shard();
         long beganMs = shard.clock().nowMs();
-        Task rest = () -> {
-            long tookMs = shard.clock().nowMs() - beganMs;
-            long restMs = Math.max(PERIOD_MS_MIN - tookMs, Math.min(tookMs, REST_MS_MAX));
-            shard.loop().at(shard.clock().nanosIn(restMs), () -> next(line));
-        };
         try {
-            if (begin(due, rest)) return;
+            if (begin(due, () -> done(line, shard, shard.clock().nowMs() - beganMs))) return;
         } catch (RuntimeException | Error failure) {
             shard.broken(due.partition, failure);
         }
-        next(line);
+        done(line, shard, -1);
+    }
+
+    /// @param tookMs -1 if the log was not flushed
+    private synchronized void done(Line line, Shard shard, long tookMs) {
+        line.tookMs = Math.max(line.tookMs, tookMs);
+        if (--line.running > 0) return;
+        long restMs = Math.max(PERIOD_MS_MIN - line.tookMs, Math.min(line.tookMs, REST_MS_MAX));
+        if (line.tookMs < 0) next(line);
+        else shard.loop().at(shard.clock().nanosIn(restMs), () -> next(line));
     }
 
     /// @return false if there is nothing to do, and `ended` will not run

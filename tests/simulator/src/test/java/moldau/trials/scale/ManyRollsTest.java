@@ -9,6 +9,7 @@ import moldau.base.sim.SimDisk;
 import moldau.log.LogName;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.TopicImage;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,6 +31,26 @@ class ManyRollsTest {
         assertTrue(early >= 32 && early < 90, early + " have rolled after a second");
         cluster.universe.run(5 * SECOND);
         assertEquals(150, rolled(cluster, topic));
+    }
+
+    @Test
+    void retentionKeepsToThePaceToo() {
+        var cluster = new TwoDiskCluster(1, 1);
+        cluster.start();
+        TopicImage topic = cluster.create("t", 300, "retention.ms=1000");
+        cluster.produce(1, topic, cluster.ledBy(1, topic));
+        for (int i = 0; i < 200 && expired(cluster, topic) == 0; i++) cluster.universe.run(SECOND / 4);
+
+        long early = expired(cluster, topic);
+        assertTrue(early > 0 && early < 90, early + " have rolled at once");
+        cluster.universe.run(5 * SECOND);
+        assertEquals(150, expired(cluster, topic));
+    }
+
+    private static long expired(TwoDiskCluster cluster, TopicImage topic) {
+        SimDisk disk = cluster.disk(1, A);
+        return cluster.storedIn(disk, topic).stream().map(each -> LogName.live(new TopicPartition(topic.name(), each)))
+                .filter(log -> disk.exists(log.child("00000000000000000001.log"))).count();
     }
 
     private static long rolled(TwoDiskCluster cluster, TopicImage topic) {

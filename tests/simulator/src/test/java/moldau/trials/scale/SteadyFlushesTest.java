@@ -67,6 +67,20 @@ class SteadyFlushesTest {
         }
     }
 
+    /// One at a time, only 750 would be flushed in the second half of that minute.
+    @Test
+    @Tag("long")
+    void aDirectoryWithManyLogsFlushesSeveralTogether() {
+        fill(2, 3_000);
+
+        cluster.universe.run(60 * SECOND);
+
+        SimDisk killed = cluster.disk(1, A).copy();
+        long flushed = cluster.storedIn(killed, topic).stream()
+                .filter(each -> recover(killed, each).recovered().scannedBytes() == 0).count();
+        assertTrue(flushed > 1_200, flushed + " of 1500");
+    }
+
     private long syncsOfTenSeconds(int loops) {
         fill(loops, 400);
         cluster.host(1).lagDisks(SECOND / 10);
