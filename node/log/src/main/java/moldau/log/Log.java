@@ -547,6 +547,7 @@ public final class Log {
     /// start. Segments below go with the next [#removeOld].
     public void raiseStart(long offset) {
         assert offset <= highWatermark : offset;
+        losses.giveUpBefore(offset);
         if (offset > tier.deletedBefore) startAt(offset);
     }
 
@@ -630,6 +631,11 @@ public final class Log {
     /// [#flush] made after it is done. A follower flushes before it goes on fetching.
     public boolean isSettled() {
         return tip.isSettled();
+    }
+
+    /// While a checkpoint file still has an offset that was cut, no flush makes the log [settled][#isSettled].
+    public void awaitsCheckpoints(boolean awaits) {
+        tip.awaitsCheckpoints = awaits;
     }
 
     /// Whether `flush.messages`, `flush.ms`, a segment just closed or a cut ask for a flush.

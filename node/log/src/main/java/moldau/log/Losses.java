@@ -183,6 +183,16 @@ public final class Losses {
         report(from, to, cause);
     }
 
+    /// The start is about to rise to `offset`. A leader's start also rises when it gives its first records up, so what
+    /// is still missing below that offset may never have been committed.
+    void giveUpBefore(long offset) {
+        for (Gap each : gaps.values()) {
+            long end = Math.min(offset, each.endOffset());
+            boolean isMissing = each.isOpen() && each.offset() < end;
+            if (isMissing && givenUp.mayBeRetried(each.offset(), end)) givenUp.keep(each.offset(), end);
+        }
+    }
+
     private void report(long from, long to, String cause) {
         if (from >= to) return;
         boolean continues = !lost.isEmpty() && lost.getLast().endOffset == from && lost.getLast().cause.equals(cause);

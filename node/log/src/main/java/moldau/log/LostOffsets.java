@@ -89,25 +89,25 @@ final class LostOffsets {
     private void forget(long from, long to) {
         for (Range each : List.copyOf(ranges)) {
             if (Math.max(from, each.offset) >= Math.min(to, each.endOffset)) continue;
-            if (each.offset < from) keep(new Range(each.offset, from));
-            if (each.endOffset > to) keep(new Range(to, each.endOffset));
+            if (each.offset < from) keep(each.offset, from);
+            if (each.endOffset > to) keep(to, each.endOffset);
             delete(each);
         }
     }
 
     /// This log is a copy in another log directory, which inherits the producers of its original too.
     void become(LostOffsets original) {
-        for (Range each : original.ranges) if (!ranges.contains(each)) keep(each);
+        for (Range each : original.ranges) if (!ranges.contains(each)) keep(each.offset, each.endOffset);
         for (Range each : List.copyOf(ranges)) if (!original.ranges.contains(each)) delete(each);
     }
 
     /// As [#add], for a step that cannot wait for room.
-    private void keep(Range range) {
+    void keep(long from, long to) {
         try {
-            add(range.offset, range.endOffset);
+            add(from, to);
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-            ranges.add(range);
+            ranges.add(new Range(from, to));
         }
     }
 

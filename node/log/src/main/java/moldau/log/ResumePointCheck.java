@@ -108,10 +108,11 @@ final class ResumePointCheck {
     }
 
     /// Searches will walk from the last index entry past the resume point, so that way must be free. The epochs below
-    /// it are not read again, so their file must reach up to it.
+    /// it are not read again, so their file must reach up to it. A disk that does not honor fsync loses the latest
+    /// bytes first, so after a crash the checksums of these batches count too.
     private boolean hasLastBatch(SegmentPrefix prefix, Segment segment) {
         BatchScan scan = segment.scan(bench, prefix.bytes() - prefix.bytesSinceEntry(), prefix.bytes());
-        while (!scan.isAtEnd()) if (!scan.next()) return false;
+        while (!scan.isAtEnd()) if (!scan.next() || !scene.hints.clean() && scan.isCorrupt()) return false;
         Batch last = scan.batch();
         return last.nextOffset() == prefix.endOffset() && log.epochs.at(last.lastOffset()) == last.leaderEpoch();
     }

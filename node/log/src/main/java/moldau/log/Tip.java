@@ -41,6 +41,8 @@ final class Tip {
     /// else be back after a power failure.
     private int cuts;
     private int cutsSettled;
+    /// As [Log#awaitsCheckpoints].
+    boolean awaitsCheckpoints;
     /// The I/O error that interrupted an append, a write or a roll; null if there was none.
     private DiskFault failure;
 
@@ -90,7 +92,7 @@ final class Tip {
     }
 
     boolean isSettled() {
-        return cuts == cutsSettled;
+        return cuts == cutsSettled && !awaitsCheckpoints;
     }
 
     int cuts() {

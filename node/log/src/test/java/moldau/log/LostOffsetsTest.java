@@ -78,6 +78,17 @@ final class LostOffsetsTest {
     }
 
     @Test
+    void aGapThatEndsWithTheLeadersStartOffsetIsLost() {
+        lose(0);
+
+        log.raiseStart(log.highWatermark(3));
+
+        assertEquals("LLDDD", retries());
+        restart();
+        assertEquals("LLDDD", retries());
+    }
+
+    @Test
     void truncatedOffsetsGetOtherRecords() {
         lose(2);
         giveUp();

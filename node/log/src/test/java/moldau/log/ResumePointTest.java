@@ -201,6 +201,15 @@ final class ResumePointTest {
     }
 
     @Test
+    void aLastBatchThatTheDiskHasTornIsCutOff() {
+        transact(10);
+        moveResumePoint();
+        disk.flipBit(log.segments.active().log.path, (int) log.sizeBytes() - 1, 0);
+
+        assertEquals(log.endOffset() - 1, recover(disk).endOffset());
+    }
+
+    @Test
     void eachOfItsBytesIsChecked() {
         transact(2);
         moveResumePoint();

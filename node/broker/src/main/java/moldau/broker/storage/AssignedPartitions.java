@@ -446,14 +446,17 @@ public final class AssignedPartitions {
         long end = partition.log().endOffset();
         notes.forgetWhatWasCut(partition.name(), end);
         if (partition.log().committedTruncations() > 0) notes.forgetHighWatermark(partition.name(), end);
-        if (!notes.needsPurge(partition.name())) {
+        boolean needsPurge = notes.needsPurge(partition.name());
+        partition.log().awaitsCheckpoints(needsPurge);
+        if (!needsPurge) {
             shard.loop().insist(shard.guard(partition).task(partition::sync));
             return;
         }
         // In the lane of the checkpoints, the first job's write serves all cuts so far, and no thread waits for it.
         shard.work(partition).run(notes, () -> notes.purge(partition.name()), shard.loop(), failure -> {
             if (partition.isGone()) return;
-            if (failure == null) shard.guard(partition).run(partition::sync);
+            // The log may have been cut again meanwhile.
+            if (failure == null) shard.guard(partition).run(() -> wasCut(partition));
             else if (LogMoves.isFull(failure)) again(() -> wasCut(partition));
             else shard.broken(partition, failure);
         });
