@@ -51,10 +51,11 @@ public final class DescribeConfigs implements Handler {
         ClusterImage image = images.apply(request.loop());
         ConfigLayers layers = configs.apply(request.loop()).layers(image);
         var results = new ArrayList<DescribeConfigsResponse.Resource>(body.resources().size());
+        boolean readsState = TopicState.isReadBy(request.clientId())
+                || TopicState.isReadBy(request.client().software().name(), request.client().software().version());
         for (DescribeConfigsRequest.Resource asked : body.resources()) {
             DescribeConfigsResponse.Resource result = describe(asked, body, image, layers);
-            boolean hidesState = asked.resourceType() == ConfigResource.TOPIC && wanted(asked).isEmpty()
-                    && !TopicState.isReadBy(request.clientId());
+            boolean hidesState = asked.resourceType() == ConfigResource.TOPIC && wanted(asked).isEmpty() && !readsState;
             results.add(hidesState ? result.withConfigs(TopicState.setApart(result.configs())) : result);
         }
         responder.send(new DescribeConfigsResponse(0, results)::write);
