@@ -1,17 +1,24 @@
 package moldau.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import moldau.client.Admin;
 import moldau.registry.json.PlainJson;
+import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RegistrySnapshot;
 import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rest.RestResponse;
+import moldau.registry.rest.SchemaImport;
+import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaStore;
 import moldau.registry.store.SubjectVersion;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,5 +95,25 @@ class RegistryRequestsTest {
         SubjectVersion added = register("s1", "newer");
         assertEquals(added.definition(), decoding.byId(added.id(), "s1"));
         assertEquals(added, decoding.version("s1", RegistryClient.LATEST));
+    }
+
+    @Test
+    void aLevelThatCannotBeReadKeepsNoSchemaFromBeingImported() {
+        var schema = new SchemaDefinition("AVRO", "\"long\"", List.of(), null, null);
+        Registry source = request -> switch (request.target().replaceFirst("\\?.*", "")) {
+            case "/subjects" -> listOf("imported");
+            case "/schemas" -> listOf(new SubjectVersion("imported", 1, 900, schema, false).json());
+            default -> RestResponse.of(new RegistryError(RegistryError.FORBIDDEN, "not for this user"));
+        };
+
+        try (Admin admin = Admin.open(server.clientSettings())) {
+            assertThrows(RegistryError.class, () -> SchemaImport.run(source, new SchemaStore(() -> admin), _ -> true));
+        }
+
+        assertEquals(schema, registry.byId(900, "imported"));
+    }
+
+    private static RestResponse listOf(Object item) {
+        return new RestResponse(200, "application/json", Map.of(), PlainJson.write(List.of(item)));
     }
 }

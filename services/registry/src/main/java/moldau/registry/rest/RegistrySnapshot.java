@@ -36,47 +36,57 @@ public final class RegistrySnapshot {
         return of(registry, Subjects.NONE);
     }
 
-    /// @param copied an earlier copy, whose old versions need not be read again if that takes a request for each
+    /// @param copied an earlier copy, whose old versions need not be read again if that takes a request for each.
+    ///     The snapshot shares its schemas.
     static RegistrySnapshot of(RegistryClient registry, Subjects copied) {
-        return read(registry, Integer.MAX_VALUE, listing -> Optional.of(listing.all(copied))).orElseThrow();
+        return read(registry, Integer.MAX_VALUE, copied, listing -> Optional.of(listing.all())).orElseThrow();
     }
 
     /// Returns a snapshot only if the registry lists all its versions in so many pages.
     static Optional<RegistrySnapshot> within(RegistryClient registry, int pagesMax) {
-        return read(registry, pagesMax, SchemaListing::ifAllListed);
+        return read(registry, pagesMax, Subjects.NONE, SchemaListing::ifAllListed);
     }
 
-    private static Optional<RegistrySnapshot> read(RegistryClient registry, int pagesMax,
+    private static Optional<RegistrySnapshot> read(RegistryClient registry, int pagesMax, Subjects copied,
             Function<SchemaListing, Optional<List<SubjectVersion>>> ofAnother) {
         var versions = new ArrayList<SubjectVersion>();
         JsonFields end;
         try {
-            end = addPage(registry, versions);
+            end = addPage(registry, copied, versions);
         } catch (RegistryError e) {
             // Registries and their gateways refuse a path that they do not know in many ways.
             if (e.code() == RegistryError.TIMED_OUT || registry.isLocal()) throw e;
-            return ofAnother.apply(new SchemaListing(registry, pagesMax))
+            return ofAnother.apply(new SchemaListing(registry, pagesMax, copied))
                     .map(all -> new RegistrySnapshot(registry, all, null));
         }
         for (int pages = 1; end.flag(SnapshotApi.MORE); pages++) {
             if (pages == pagesMax) return Optional.empty();
-            end = addPage(registry, versions);
+            end = addPage(registry, copied, versions);
         }
         return Optional.of(new RegistrySnapshot(registry, versions, settings(end)));
     }
 
     /// @return the object that ends the page
-    private static JsonFields addPage(RegistryClient registry, List<SubjectVersion> to) {
+    private static JsonFields addPage(RegistryClient registry, Subjects copied, List<SubjectVersion> to) {
         String after = to.isEmpty() ? "" : "?" + SnapshotApi.AFTER_VERSION + "=" + to.getLast().version() + "&"
                 + SnapshotApi.AFTER_SUBJECT + "=" + RegistryClient.encoded(to.getLast().subject());
         return registry.ask("GET", "/" + SnapshotApi.PATH + after, null, answer -> {
             for (Object each : answer instanceof List<?> items ? items : List.of()) {
                 JsonFields fields = JsonFields.of(each);
                 if (fields.flag(SnapshotApi.END)) return fields;
-                to.add(SubjectVersion.of(fields));
+                to.add(shared(copied, SubjectVersion.of(fields)));
             }
             throw new IllegalArgumentException("the page has no end");
         });
+    }
+
+    /// Returns an equal version that uses the copy's schema if it can. A broker that imports a registry again and again
+    /// would otherwise need the heap for all schemas twice.
+    static SubjectVersion shared(Subjects copied, SubjectVersion read) {
+        SubjectVersion known = copied.version(read.subject(), read.version());
+        if (known == null || !known.definition().equals(read.definition())) return read;
+        return new SubjectVersion(read.subject(), read.version(), read.id(), known.definition(), read.isDeleted(),
+                read.guid(), read.timestampMs());
     }
 
     private static Subjects settings(JsonFields end) {

@@ -108,7 +108,14 @@ public final class SchemaImport {
             bySubject.computeIfAbsent(each.subject(), _ -> new ArrayList<>()).add(each);
             if (!each.isDeleted() && isFollowed.test(each.subject())) withLevel.add(each.subject());
         }
-        Map<String, String> levels = theirs.levels(withLevel);
+        Map<String, String> levels;
+        try {
+            levels = theirs.levels(withLevel);
+        } catch (RegistryError e) {
+            // Mirrored records need their schemas, and no level.
+            for (SubjectVersion each : theirs.versions()) version(each, isFollowed.test(each.subject()));
+            throw e;
+        }
         bySubject.forEach((subject, versions) -> {
             for (SubjectVersion each : versions) version(each, isFollowed.test(subject));
             if (levels.containsKey(subject)) level(subject, levels.get(subject));

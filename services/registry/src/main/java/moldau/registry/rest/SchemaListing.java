@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectNames;
@@ -25,26 +26,29 @@ final class SchemaListing {
 
     private final RegistryClient registry;
     private final int pagesMax;
+    private final Subjects copied;
     private final List<String> subjects;
     private final Map<String, List<SubjectVersion>> found = new HashMap<>();
 
-    SchemaListing(RegistryClient registry, int pagesMax) {
+    /// @param copied see [RegistrySnapshot#of(RegistryClient, Subjects)]
+    SchemaListing(RegistryClient registry, int pagesMax, Subjects copied) {
         this.registry = registry;
         this.pagesMax = pagesMax;
+        this.copied = copied;
         this.subjects = registry.subjects();
+        var listed = list(true, each -> RegistrySnapshot.shared(copied, each));
         // The live versions are listed last. Otherwise one that is registered in between would look deleted.
-        list(true).ifPresent(all -> list(false).ifPresent(live -> all.forEach((subject, versions) -> {
+        listed.ifPresent(all -> list(false, SubjectVersion::id).ifPresent(live -> all.forEach((subject, versions) -> {
             Set<Integer> numbers = live.getOrDefault(subject, Map.of()).keySet();
             if (versions.keySet().containsAll(numbers)) found.put(subject, marked(versions.values(), numbers));
         })));
     }
 
     Optional<List<SubjectVersion>> ifAllListed() {
-        return found.keySet().containsAll(subjects) ? Optional.of(all(Subjects.NONE)) : Optional.empty();
+        return found.keySet().containsAll(subjects) ? Optional.of(all()) : Optional.empty();
     }
 
-    /// @param copied see [RegistrySnapshot#of(RegistryClient, Subjects)]
-    List<SubjectVersion> all(Subjects copied) {
+    List<SubjectVersion> all() {
         found.putAll(ParallelReads.of(registry, subjects.stream().filter(each -> !found.containsKey(each)).toList(),
                 (client, subject) -> oneSubject(client, subject, copied)));
         return subjects.stream().flatMap(each -> found.get(each).stream()).toList();
@@ -53,10 +57,11 @@ final class SchemaListing {
     /// Each page repeats the last version of the one before. That shows the end whatever the registry's limit is, and
     /// shows whether a deletion has moved versions to a page that was read already.
     ///
+    /// @param kept takes what is needed of each version
     /// @return the versions by subject and number; empty if the list is not known to be complete
-    private Optional<Map<String, Map<Integer, SubjectVersion>>> list(boolean withDeleted) {
+    private <T> Optional<Map<String, Map<Integer, T>>> list(boolean withDeleted, Function<SubjectVersion, T> kept) {
         boolean hasContexts = subjects.stream().anyMatch(each -> !SubjectNames.bare(each).equals(each));
-        var all = new HashMap<String, Map<Integer, SubjectVersion>>();
+        var all = new HashMap<String, Map<Integer, T>>();
         SubjectVersion last = null;
         int offset = 0;
         for (int pages = 0; pages < pagesMax; pages++) {
@@ -65,7 +70,8 @@ final class SchemaListing {
             if (page == null || last != null && !page.contains(last)) break;
             boolean hasNews = false;
             for (SubjectVersion each : page) {
-                hasNews |= all.computeIfAbsent(each.subject(), _ -> new TreeMap<>()).put(each.version(), each) == null;
+                Map<Integer, T> versions = all.computeIfAbsent(each.subject(), _ -> new TreeMap<>());
+                hasNews |= versions.put(each.version(), kept.apply(each)) == null;
             }
             if (!hasNews) return Optional.of(all);
             last = page.getLast();
@@ -79,7 +85,7 @@ final class SchemaListing {
         if (all.isEmpty()) return List.of();
         List<Integer> live = numbers(registry, subject, false);
         int newest = live.isEmpty() ? all.getLast() : live.getLast();
-        SubjectVersion theirs = registry.version(subject, Integer.toString(newest));
+        SubjectVersion theirs = RegistrySnapshot.shared(copied, registry.version(subject, Integer.toString(newest)));
         // A copy counts only while its newest version is the registry's. Release 0.4.0 made copies without the GUIDs.
         boolean isCopied = copied.version(subject, newest) instanceof SubjectVersion it
                 && it.guid().equals(theirs.guid());

@@ -1,6 +1,7 @@
 package moldau.registry.rest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.net.URI;
@@ -11,7 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SubjectVersion;
+import moldau.registry.store.Subjects;
 import org.junit.jupiter.api.Test;
 
 /// Snapshots of other vendors' registries, which differ in what `/schemas` does.
@@ -98,5 +101,19 @@ class RegistrySnapshotTest {
 
         assertThrows(RegistryError.class, () -> read(request -> request.target().contains("/subject-7/")
                 ? RestResponse.of(new RegistryError(RegistryError.FORBIDDEN, "no")) : answer(request)));
+    }
+
+    @Test
+    void aSnapshotHoldsNoSecondCopyOfAnImportedSchema() {
+        Subjects copied = Subjects.NONE.with(theirs.stream().map(SchemaRecord::of).toList());
+        for (Listing kind : Listing.values()) {
+            listing = kind;
+            List<SubjectVersion> read = RegistrySnapshot.of(new RegistryClient(this::answer), copied).versions();
+
+            assertEquals(theirs, read);
+            for (SubjectVersion each : read) {
+                assertSame(copied.version(each.subject(), each.version()).definition(), each.definition(), kind.name());
+            }
+        }
     }
 }
