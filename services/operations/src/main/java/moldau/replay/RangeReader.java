@@ -70,6 +70,7 @@ public record RangeReader(Consumer consumer, Poll poll, boolean readsAhead) {
                 ShortRanges.Head<Received> head = ahead.take(each.partition, each.from);
                 long next = each.from;
                 for (Received record : head.read()) {
+                    if (isDone.getAsBoolean()) return;
                     // After a truncation, the consumer has begun again at the start of the log.
                     if (record.offset() >= next) taker.take(record);
                     next = Math.max(next, record.offset() + 1);
