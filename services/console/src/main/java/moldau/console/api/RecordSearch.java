@@ -56,7 +56,9 @@ final class RecordSearch implements LazyRecord.Parts {
     private String firstTooLarge;
 
     /// @param reader is charged for the memory that decoding its records takes
-    RecordSearch(RegistryClient schemas, RecordReader reader, Terms terms) {
+    RecordSearch(RegistryClient registry, RecordReader reader, Terms terms) {
+        // A local registry has its schemas in memory anyway. A snapshot of another would take megabytes per search.
+        RegistryClient schemas = registry.isLocal() ? registry.forDecoding() : registry;
         this.reader = reader;
         wanted = Where.parse(terms.where);
         likelyKeys = wanted.likelyKeys();

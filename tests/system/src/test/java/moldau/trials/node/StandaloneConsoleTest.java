@@ -4,15 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import moldau.balance.ReplicationDefaults;
+import moldau.client.Event;
 import moldau.console.StandaloneConsole;
 import moldau.console.StandaloneConsole.Mode;
 import moldau.console.api.Apis;
 import moldau.http.CallerClients;
 import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.store.SchemaDefinition;
 import moldau.server.Server;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +126,29 @@ class StandaloneConsoleTest {
             page.post(409, path, "{'to':'by','by':1," + seen + "}");
 
             assertTrue(page.get(200, "/api/groups/billing").contains("\"at\":\"1\""));
+        }
+    }
+
+    @Test
+    void decodingDoesNotAskTheClusterForEachSchema() throws Exception {
+        int schemas = 30;
+        try (var clients = new CallerClients(node.bootstrapServers());
+                var console = console(clients, Mode.READ_WRITE)) {
+            var page = new ConsoleCaller(console.link());
+            page.post(200, "/api/topics", "{'name':'varied','partitions':1}");
+            for (int i = 0; i < schemas; i++) {
+                String text = "{'type':'record','name':'R','fields':[{'name':'f" + i + "','type':'int','default':0}]}";
+                var schema = new SchemaDefinition("AVRO", text.replace('\'', '"'), List.of(), null, null);
+                int id = clients.schemas().register("varied-value", schema, false, Map.of()).id();
+                clients.producer().send(Event.of("varied", null, ByteBuffer.allocate(6).putInt(1, id).array())).get();
+            }
+            long before = clients.admin().links().tally().requests();
+
+            String records = page.get(200, "/api/topics/varied/records");
+
+            long requests = clients.admin().links().tally().requests() - before;
+            assertTrue(records.contains("f17") && records.contains("f29"), records);
+            assertTrue(requests < schemas, requests + " requests");
         }
     }
 }
