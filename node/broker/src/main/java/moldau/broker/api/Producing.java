@@ -36,6 +36,8 @@ final class Producing implements Shard.Written {
     /// this much more time, so many times at most.
     private static final long GRACE_NANOS = 50_000_000;
     private static final int GRACES_MAX = 20;
+    /// Half the default `batch.size`. A producer that sends smaller batches has no backlog.
+    private static final int BACKLOG_BATCH_BYTES_MIN = 8 << 10;
 
     private final Request request;
     private final ProduceRequest body;
@@ -48,6 +50,7 @@ final class Producing implements Shard.Written {
     /// The parts without a result, plus one until all parts have been handed to their owners. The owners count down on
     /// their own event loops, so that only the last result has to wake the connection's loop.
     private final AtomicInteger missing = new AtomicInteger(1);
+    private final boolean fillsWindow;
     private boolean answered;
     private Loop.Timer timer;
     private int graces;
@@ -63,6 +66,7 @@ final class Producing implements Shard.Written {
         this.home = home;
         this.answers = answers;
         this.firstBatches = firstBatches;
+        this.fillsWindow = body.acks() == ALL && request.client().isWindowFull();
     }
 
     ProduceRequest body() {
@@ -286,6 +290,9 @@ final class Producing implements Shard.Written {
             baseOffset = at.baseOffset();
             lastOffset = at.lastOffset();
             appendTimeMs = at.appendTimeMs();
+            if (fillsWindow && bytes >= BACKLOG_BATCH_BYTES_MIN) {
+                partition.waiters().windowFilled(partition.shard().clock().nowNanos());
+            }
             partition.shard().whenWritten(() -> written(refused));
         }
 

@@ -156,6 +156,11 @@ public final class ClientConnection implements Connection.Events, Guard {
         return requestNumber;
     }
 
+    /// Whether as many requests are unanswered as Kafka's producers have in flight at most.
+    public boolean isWindowFull() {
+        return owed.size() == OWED_FEW;
+    }
+
     /// Returns the one object of this type that another package keeps for the life of this connection.
     public <T> T attachment(Class<T> type, Supplier<T> first) {
         Object known = attachments.get(type);

@@ -71,6 +71,8 @@ public final class Asked implements ClientObserver.Read {
     boolean isCatchingUp;
     /// Whether a reassignment is adding the follower's replica.
     boolean isAdded;
+    /// When a write to the partition last filled its producer's window, for [RefillWait].
+    long windowFilledNanos = Long.MIN_VALUE;
     Disk.Slice records;
     /// In place of `records`, while so many bytes are on their way from the disk into the page cache.
     int loadingBytes;

@@ -166,6 +166,7 @@ public final class Fetch {
             answers.send(responder, listener, answer.sessionId(), told, home.image());
         });
         if (isCharged) reading.holds(waitingBytes);
+        if (isKept && follower >= 0) reading.pacedBy(session.refillWait);
         if (session != null) {
             request.client().carries((from, to) -> move(session, from, to));
             session.waiting = new FetchSession.Waiting(reading, () ->

@@ -33,6 +33,7 @@ final class FetchSession {
     final boolean privileged;
     final long createdMs;
     final SessionPartitions partitions = new SessionPartitions();
+    final RefillWait refillWait = new RefillWait();
     int epoch = 1;
     long lastUsedMs;
     /// Of the connection that used it last.

@@ -121,6 +121,7 @@ final class Lookup {
                 return;
             }
             asked.isAdded = partition.isAdding(terms.follower());
+            asked.windowFilledNanos = partition.waiters().windowFilledNanos();
             // It may have been sent what it cannot take.
             if (partition.leading().asksAgain(terms.follower())) {
                 shard.scrubbing().suspect(partition, asked.fetchOffset);

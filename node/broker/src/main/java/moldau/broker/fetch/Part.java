@@ -115,7 +115,7 @@ final class Part {
                 first = false;
             }
             // A fetch that has found enough is about to be answered, and needs no news.
-            if (partition != null) watch(next, partition, watch && foundBytes < reading.terms().minBytes());
+            if (partition != null) watch(next, partition, watch && reading.mayWaitWith(foundBytes));
         }
         if (mustCountFetch) watches.followerFetched(reading.terms());
     }

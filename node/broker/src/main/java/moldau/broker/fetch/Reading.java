@@ -46,6 +46,9 @@ final class Reading implements Guard {
     private long chargedBytes;
     /// Null until the reading is abandoned.
     private Task whenReleased;
+    /// Null unless a follower fetches in a session.
+    private RefillWait refillWait;
+    private boolean mayAwaitRefill;
 
     /// @param minBytes answered as soon as there are so many
     /// @param maxBytes not more than this, but for the first batch
@@ -117,6 +120,17 @@ final class Reading implements Guard {
         chargedBytes = bytes;
     }
 
+    /// Lets the response wait for more than its minimum. Before [#start].
+    void pacedBy(RefillWait wait) {
+        refillWait = wait;
+        mayAwaitRefill = wait.begin(clock.nowNanos());
+    }
+
+    /// Whether the fetch may go on waiting after it has found so many bytes. On any loop.
+    boolean mayWaitWith(long bytes) {
+        return bytes < terms.minBytes() || mayAwaitRefill;
+    }
+
     void start() {
         if (terms.mayWait()) waits.readBegins();
         if (terms.mayWait()) waitUntil(terms.deadlineNanos());
@@ -171,17 +185,24 @@ final class Reading implements Guard {
             if (!succeeded) release();
             return;
         }
-        if (timeUp || !terms.mayWait() || isEnough()) {
+        if (timeUp || !terms.mayWait() || isUrgent() || isEnough() && !awaitRefill()) {
             finish();
             return;
         }
         parked = true;
-        for (Part each : parts) if (each.holdsUpDeletion()) shortenWait();
+        for (Part each : parts) if (each.holdsUpDeletion()) shortenWait(DELETION_WAIT_NANOS_MAX);
         if (!watches.awaitNews(this)) look();
     }
 
-    private void shortenWait() {
-        long soonNanos = clock.nowNanos() + DELETION_WAIT_NANOS_MAX;
+    /// @return false if the response should leave now
+    private boolean awaitRefill() {
+        long nanos = mayAwaitRefill ? refillWait.waitNanos(asked, clock.nowNanos()) : 0;
+        if (nanos > 0) shortenWait(nanos);
+        return nanos > 0;
+    }
+
+    private void shortenWait(long nanos) {
+        long soonNanos = clock.nowNanos() + nanos;
         if (soonNanos < deadlineNanos) waitUntil(soonNanos);
     }
 
@@ -203,8 +224,18 @@ final class Reading implements Guard {
     private void onDeadline() {
         timer = null;
         timeUp = true;
-        if (!finished) waits.readExpires(terms.follower() >= 0);
+        boolean hasEnough = mayAwaitRefill && refillWait.hasWaited();
+        if (!finished && !hasEnough) waits.readExpires(terms.follower() >= 0);
         if (parked && !finished) finish();
+    }
+
+    private boolean isUrgent() {
+        for (Asked each : asked) {
+            if (each.error != 0 || each.divergingEpoch >= 0 || each.preferredReplica >= 0) return true;
+            // Remote records keep their whole run in memory for as long as the fetch waits.
+            if (!each.awaitsTier && (each.isUrgent || each.heapRecords != null)) return true;
+        }
+        return false;
     }
 
     private boolean isEnough() {
@@ -212,10 +243,7 @@ final class Reading implements Guard {
         int aborted = 0;
         boolean isFull = false;
         for (Asked each : asked) {
-            if (each.error != 0 || each.divergingEpoch >= 0 || each.preferredReplica >= 0) return true;
             if (each.awaitsTier) continue;
-            // Remote records keep their whole run in memory for as long as the fetch waits.
-            if (each.isUrgent || each.heapRecords != null) return true;
             aborted += each.abortedCount();
             bytes += each.recordBytes();
             isFull |= each.isCrowdedOut;
@@ -231,6 +259,7 @@ final class Reading implements Guard {
             if (watches.isOfSession()) asked.sort(Asked.BY_RANK);
             cutToMaxBytes();
             copyHeapRecords();
+            if (refillWait != null) refillWait.end(asked, clock.nowNanos());
             done.done(asked);
         } catch (RuntimeException | Error bug) {
             for (Asked each : asked) each.releaseRecords();

@@ -512,6 +512,11 @@ public final class Partition implements LedPartition {
         else waiters.add(endOffset, waiter);
     }
 
+    /// Those who wait for the high watermark.
+    public Waiters waiters() {
+        return waiters;
+    }
+
     /// The least start among all replicas that are alive or eligible to lead, or -1 while that is not known.
     public long lowWatermark() {
         return leastStart(confirmedStart());

@@ -13,6 +13,17 @@ public final class Waiters {
     private record Waiting(long endOffset, Waiter waiter) {}
 
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>(2);
+    private long windowFilledNanos = Long.MIN_VALUE;
+
+    /// Notes a write whose producer has more to send, but cannot until an earlier write is committed.
+    public void windowFilled(long nowNanos) {
+        windowFilledNanos = nowNanos;
+    }
+
+    /// When [#windowFilled] was last called; `Long.MIN_VALUE` if never.
+    public long windowFilledNanos() {
+        return windowFilledNanos;
+    }
 
     /// @param endOffset told when the high watermark is at or above it
     void add(long endOffset, Waiter waiter) {
