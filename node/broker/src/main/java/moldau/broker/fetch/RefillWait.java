@@ -22,7 +22,7 @@ final class RefillWait {
     private long roundTripNanos;
     /// Rises with each response that carries a write that filled a window, and falls with each other one.
     private int pressure;
-    /// Grows after each wait that has not doubled its response, as when the producers are themselves far away.
+    /// Grows after each wait in vain, as when the producers are themselves far away.
     private int backoffResponses;
     private int responsesToSkip;
     /// What the current response had when it began to wait; 0 if it has not waited.
@@ -60,7 +60,8 @@ final class RefillWait {
         answeredNanos = nowNanos;
         if (responsesToSkip > 0) responsesToSkip--;
         if (!hasWaited()) return;
-        if (bytes(read) >= 2 * bytesBeforeWait) {
+        // A wait that gains only the last write of a window counts too, because it brings the window together again.
+        if (wasFilledAfter(askedNanos, read) || bytes(read) >= 2 * bytesBeforeWait) {
             backoffResponses /= 2;
         } else {
             responsesToSkip = backoffResponses;

@@ -115,6 +115,17 @@ class DistantFollowersTest {
         assertBelow(58, meanWaitOfBurstsMs(20, WINDOW));
     }
 
+    @Test
+    void theLeaderWaitsAgainWhenASlowProducerHasBecomeFast() {
+        start(1, 30, 30);
+        setRoundTrip(cluster.universe.host("clients"), 16);
+        new Producer(200).meanWaitMs();
+        setRoundTrip(cluster.universe.host("clients"), 0);
+        new Producer(300).meanWaitMs();
+
+        assertBelow(40, new Producer(200).meanWaitMs());
+    }
+
     /// Without any waiting, a write takes 68 ms.
     @Test
     void theLeaderStopsWaitingForAProducerThatIsTooFarAway() {
