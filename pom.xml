@@ -64,7 +64,7 @@
 
   <properties>
     <!-- Moldau's version. After you change it, run .ci/write-docs, which writes it into the manual and the chart. -->
-    <revision>0.7.0</revision>
+    <revision>0.8.0</revision>
 
     <!-- Whoever publishes to Maven Central fills these in: docs/internals/packages.md. -->
     <publisher.name/>

@@ -7,7 +7,7 @@
 name: moldau
 
 x-node: &node
-  image: moldau:0.7.0
+  image: moldau:0.8.0
   restart: unless-stopped
   stop_grace_period: 5m
   healthcheck:
