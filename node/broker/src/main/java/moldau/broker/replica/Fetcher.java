@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 final class Fetcher {
     private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final int LANES = 3;
-    /// The last free lane is kept for a partition that is being synced, but not for a disk that has stalled.
-    private static final long SYNC_WAIT_MS_MAX = 50;
+    /// The last free lane is kept for a partition that is being synced or truncated, but not for a stalled disk.
+    private static final int SYNC_WAIT_MS_MAX = 50;
     /// A leader does not respond when its throttle allows more, but only when the fetch has timed out. Meanwhile,
     /// other throttled partitions wait for the lane.
     private static final int THROTTLED_WAIT_MS_MAX = 50;
@@ -149,7 +149,7 @@ final class Fetcher {
                 (isHeldBack ? throttled : ready).add(each);
             } else {
                 each.leaveLane();
-                if (each.following.mayFetch(nowMs)) isOneSyncing |= !each.isAsked;
+                if (each.following.mayFetch(nowMs) || each.following.isCutting()) isOneSyncing |= !each.isAsked;
                 else resumesMs = Math.min(resumesMs, each.following.resumesMs());
             }
         }
@@ -195,11 +195,14 @@ final class Fetcher {
 
     /// @return when to try again, or `Long.MAX_VALUE` if there is no need
     private long ask(Lane lane, List<Followed> ready, boolean isOneSyncing, long nowMs) {
-        if (keepsLastLane(isOneSyncing, nowMs)) return lastLaneKeptUntilMs;
+        boolean isLaneNeededSoon = isOneSyncing && freeLanes() == 1;
+        if (keepsLastLane(isLaneNeededSoon, nowMs)) return lastLaneKeptUntilMs;
         // Whether a throttle holds a partition back changes with time, and nothing reports that.
         for (Followed each : ready) each.isDue = mayBeThrottled(each);
         due.removeIf(each -> !each.isDue);
-        if (!ready.isEmpty() || !lane.isEmpty()) lane.ask(all.endpoint(leader), ready, all.rules().waitMs());
+        // Hundreds of truncations take longer than the lane is kept, and the later ones must get it back soon.
+        int waitMs = isLaneNeededSoon ? Math.min(all.rules().waitMs(), SYNC_WAIT_MS_MAX) : all.rules().waitMs();
+        if (!ready.isEmpty() || !lane.isEmpty()) lane.ask(all.endpoint(leader), ready, waitMs);
         return Long.MAX_VALUE;
     }
 
@@ -216,10 +219,8 @@ final class Fetcher {
 
     /// If quiet partitions took the last free lane, one whose sync ends a moment later could not report it until a
     /// fetch has timed out, and its producers would wait as long. So they wait for it and go together.
-    private boolean keepsLastLane(boolean isOneSyncing, long nowMs) {
-        int free = 0;
-        for (Lane each : lanes) if (!each.isBusy()) free++;
-        if (!isOneSyncing || free > 1) {
+    private boolean keepsLastLane(boolean isLaneNeededSoon, long nowMs) {
+        if (!isLaneNeededSoon) {
             lastLaneKeptUntilMs = NOT_KEPT;
             return false;
         }
@@ -244,6 +245,12 @@ final class Fetcher {
     /// So a replica that has caught up is not held back, as long as that takes little more than the throttle allows.
     private boolean mayBeJoining(Followed one) {
         return one.hasCaughtUp() && !all.shard().throttles().following().isOverdrawn();
+    }
+
+    private int freeLanes() {
+        int free = 0;
+        for (Lane each : lanes) if (!each.isBusy()) free++;
+        return free;
     }
 
     private Lane free() {

@@ -131,6 +131,11 @@ public final class Following {
         return refusal;
     }
 
+    /// Whether a truncation is being prepared, or is not yet durable.
+    public boolean isCutting() {
+        return isCutting;
+    }
+
     public boolean mayFetch(long nowMs) {
         return !isCutting && !isFenced && nowMs >= pausedUntilMs;
     }
