@@ -13,7 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future.State;
 import java.util.function.BooleanSupplier;
+import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.base.sim.Fabric;
 import moldau.base.sim.Universe;
@@ -21,8 +23,10 @@ import moldau.base.sim.Weather;
 import moldau.client.config.AdminSettings;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.share.ShareWorker;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
 import moldau.wire.batch.Batch;
+import moldau.wire.conversation.Link;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.FetchRequest;
@@ -33,6 +37,7 @@ import moldau.wire.message.ShareFetchRequest;
 import moldau.wire.message.ShareGroupHeartbeatRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients whose leader and coordinator freezes, ends or is slow, on simulated time.
@@ -123,6 +128,48 @@ class SilentBrokerTest {
 
         assertTrue(universe.runUntil(send()::isDone, 2 * SECOND));
         assertEquals(2, sequences(cluster.first).getLast());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aRequestThatAnotherBrokerHasAnsweredKeepsNoDeadConnection(boolean wasLeader, boolean leadsNext) {
+        Links links = linksToFirst();
+        Endpoint first = cluster.first.endpoint();
+        var role = BrokerRole.leader(first, 1, List.of(PARTITION));
+        universe.fabric().wires(universe.host("admin"), universe.host("first")).forEach(Fabric.Wire::silence);
+        replaceFirstAfter(0);
+        if (wasLeader) links.ask(role, Link.HELLO, Short.MAX_VALUE);
+        var overtaken = links.askSomebody(Link.HELLO, List.of(first, cluster.second.endpoint()));
+        universe.run(3 * SECOND);
+        assertEquals(State.SUCCESS, overtaken.state());
+
+        cluster.leader = 1;
+        var next = leadsNext ? links.ask(role, Link.HELLO, Short.MAX_VALUE) : links.ask(first, Link.HELLO);
+        universe.run(100 * MS);
+
+        assertEquals(State.SUCCESS, next.state());
+    }
+
+    @Test
+    void aSlowBrokerKeepsItsConnectionWhileOneResponseIsAwaited() {
+        Links links = linksToFirst();
+        Endpoint first = cluster.first.endpoint();
+        universe.host("first").pause(5 * SECOND);
+        links.askSomebody(Link.HELLO, List.of(first, cluster.second.endpoint()));
+        var awaited = links.askSomebody(Link.HELLO, List.of(first));
+        universe.run(3 * SECOND);
+
+        links.ask(first, Link.HELLO);
+        universe.run(3 * SECOND);
+
+        assertEquals(State.SUCCESS, awaited.state());
+    }
+
+    private Links linksToFirst() {
+        Links links = admin().links();
+        links.metadata(List.of("t"), false);
+        links.await(links.ask(cluster.first.endpoint(), Link.HELLO));
+        return links;
     }
 
     @Test

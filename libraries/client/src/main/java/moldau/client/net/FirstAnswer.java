@@ -88,6 +88,10 @@ final class FirstAnswer {
             if (why == null) result.complete(new Answer(at, response, hasOvertaken(index)));
             else failed(index, why);
         });
+        // A copy that has been overtaken must not keep a dead connection in use. Null means that nobody has answered.
+        result.thenAccept(first -> {
+            if (first != null && !answer.isDone()) answer.cancel(false);
+        });
     }
 
     private void sendWhenOverdue(int next, CompletableFuture<Response> awaited) {

@@ -361,7 +361,7 @@ public final class Links implements AutoCloseable {
         inOrder(() -> {
             WatchedLink link = link(at, terms.uncheckedWay == null ? way(request) : terms.uncheckedWay);
             if (isChecked) link.link.to(known.at(at));
-            link.ask(request, terms.versionMax, terms.timeoutMs, role, reply);
+            link.ask(request, terms.versionMax, terms.timeoutMs, role, answer::isCancelled, reply);
             if (role != null) overdue.watch(link);
         });
         return answer;

@@ -2,6 +2,7 @@ package moldau.client.net;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
 import moldau.base.Saturating;
@@ -36,6 +37,9 @@ final class WatchedLink {
     private long brokenNanos = NEVER;
     private volatile long patienceNanos = PATIENCE_NANOS_MIN;
     private volatile long overdueNanos = NEVER;
+    /// A broker whose silent connection was replaced may be frozen. Until this time or its next response, other brokers
+    /// are preferred, and are asked about its roles without a second wait.
+    private volatile long doubtedUntilNanos = Long.MIN_VALUE;
 
     WatchedLink(Endpoint at, Link link, Clock clock) {
         this.at = at;
@@ -45,19 +49,28 @@ final class WatchedLink {
     }
 
     /// @param role why the request goes to this broker, or null if it is for this specific broker and never moves
-    void ask(Request request, short versionMax, long timeoutMs, BrokerRole role, Link.Reply reply) {
-        if (role != null && isDeserted()) link.disconnect();
-        var call = new Call(request, role, reply);
+    /// @param isCancelled whether the caller no longer needs the response
+    void ask(Request request, short versionMax, long timeoutMs, BrokerRole role, BooleanSupplier isCancelled,
+            Link.Reply reply) {
+        if (isDeserted()) {
+            doubtedUntilNanos = clock.nanosIn(timeoutMs);
+            link.disconnect();
+        }
+        var call = new Call(request, role, isCancelled, reply);
         unanswered.addLast(call);
         reckon();
         link.ask(request, versionMax, timeoutMs, call);
     }
 
-    /// Whether the broker still owes responses, and all were given up. If it has a role again, it has probably come
+    /// Whether the broker still owes responses, and nobody waits for any. If it is needed again, it has probably come
     /// back on another machine, and a request would wait behind them on a dead connection until their timeout.
     private boolean isDeserted() {
-        for (Call each : unanswered) if (!each.isGivenUp) return false;
-        return !unanswered.isEmpty();
+        for (Call each : unanswered) {
+            boolean isAbandoned = each.isGivenUp || each.isCancelled.getAsBoolean() && overdueNanos <= clock.nowNanos();
+            if (!isAbandoned) return false;
+        }
+        // During a backoff there is no connection, and disconnecting would only cut the backoff short.
+        return !unanswered.isEmpty() && link.mayConnect();
     }
 
     private static int heldMs(Request request) {
@@ -70,7 +83,13 @@ final class WatchedLink {
     }
 
     private void reckon() {
-        overdueNanos = unanswered.isEmpty() ? NEVER : Saturating.plus(expectedNanos(), patienceNanos);
+        Call oldest = unanswered.peekFirst();
+        overdueNanos = oldest == null ? NEVER
+                : Saturating.plus(expectedNanos(), oldest.role != null && isDoubted() ? 0 : patienceNanos);
+    }
+
+    private boolean isDoubted() {
+        return clock.nowNanos() < doubtedUntilNanos;
     }
 
     /// Returns when the oldest request's response is expected, allowing for throttling and long polling but not for
@@ -92,7 +111,7 @@ final class WatchedLink {
 
     /// Whether a request can be expected to be answered without delay. Callable from any thread.
     boolean isPrompt() {
-        return link.mayConnect() && !link.isHeld() && clock.nowNanos() < overdueNanos;
+        return link.mayConnect() && !link.isHeld() && !isDoubted() && clock.nowNanos() < overdueNanos;
     }
 
     /// Since when the connection has been failing, if requests wait for the next attempt now; else [#NEVER].
@@ -111,15 +130,17 @@ final class WatchedLink {
         private final long requestedNanos;
         private final long heldNanos;
         private final boolean bringsRecords;
+        private final BooleanSupplier isCancelled;
         private final Link.Reply reply;
         /// Whether [#giveUp] has failed the request, so that a late response is dropped.
         private boolean isGivenUp;
 
-        private Call(Request request, BrokerRole role, Link.Reply reply) {
+        private Call(Request request, BrokerRole role, BooleanSupplier isCancelled, Link.Reply reply) {
             this.role = role;
             this.requestedNanos = clock.nowNanos();
             this.heldNanos = Saturating.nanos(heldMs(request));
             this.bringsRecords = request instanceof FetchRequest || request instanceof ShareFetchRequest;
+            this.isCancelled = isCancelled;
             this.reply = reply;
         }
 
@@ -148,6 +169,7 @@ final class WatchedLink {
             int throttleMs = response == null ? 0 : Math.max(0, response.throttleTimeMs());
             freeNanos = Math.max(freeNanos, clock.nanosIn(throttleMs));
             brokenNanos = NEVER;
+            doubtedUntilNanos = Long.MIN_VALUE;
             end();
             if (!isGivenUp) reply.answered(response, version);
         }
