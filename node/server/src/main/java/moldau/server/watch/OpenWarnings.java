@@ -48,7 +48,7 @@ final class OpenWarnings {
         // If the broker in charge is unknown, the previous one keeps sending the cluster's warnings.
         if (inChargeNow != ClusterImage.NO_BROKER) inCharge = inChargeNow;
         unsent.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
-        for (Tracked each : tracked.values()) each.holds &= verdict.isUnknown().test(each.warning);
+        for (Tracked each : tracked.values()) each.holds &= mayStillHold(each.warning, verdict);
         for (Warning found : verdict.found()) {
             Tracked it = tracked.computeIfAbsent(found.id(), _ -> new Tracked(found.since(nowMs), false, nowMs));
             it.warning = found.since(it.warning.sinceMs());
@@ -68,6 +68,11 @@ final class OpenWarnings {
         List<Notice> ours = unsent.stream().filter(each -> isOurs(each.warning())).toList();
         unsent.removeIf(each -> isOurs(each.warning()));
         return ours;
+    }
+
+    /// Of a disk, only the trend can be unknown. It is known to have room then, and must not be shown as full.
+    private static boolean mayStillHold(Warning warning, Findings.Verdict verdict) {
+        return WarningRule.of(warning.rule()) != WarningRule.DISK_FILLS && verdict.isUnknown().test(warning);
     }
 
     /// Whether this node is responsible for reporting the warning.

@@ -172,6 +172,16 @@ class WarningsTest {
     }
 
     @Test
+    void aDiskThatHasRoomAgainIsNotShownAsFullWhileItsTrendIsUnknown() {
+        Watcher node = watcher(2);
+        node.look(disk(0, 0));
+        assertEquals(1, node.warnings.holding().size());
+
+        node.look(disk(1_000, 100 * GB));
+        assertEquals(List.of(), node.warnings.holding());
+    }
+
+    @Test
     void aQueueThatStaysAtALimitIsToldOnceForItsGroup() {
         var full = List.of(new Shortage("workers", "jobs-1", QueueLimit.MEMORY),
                 new Shortage("workers", "jobs-0", QueueLimit.MEMORY));
