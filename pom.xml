@@ -106,7 +106,8 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <!-- This is Apache Kafka's version: programs' RocksDBConfigSetters link to it, and a downgrade must open the stores. -->
     <rocksdb.version>10.1.3</rocksdb.version>
-    <awssdk.version>2.61.7</awssdk.version>
+    <!-- 2.61 repeats a refusal of credentials after its cause is gone, which BucketCredentialsTest shows. -->
+    <awssdk.version>2.59.7</awssdk.version>
     <s3proxy.version>2.6.0</s3proxy.version>
     <junit.version>6.1.3</junit.version>
     <kerby.version>2.1.2</kerby.version>
