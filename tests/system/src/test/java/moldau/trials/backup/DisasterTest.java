@@ -136,6 +136,9 @@ class DisasterTest {
     }
 
     private static Map<String, Object> everything(Site site) {
+        // Uploads go on by themselves, and a topic's description says how far they are.
+        Site.await("the last upload",
+                () -> site.run("topic", "describe", "archive", "-o", "json").contains("\"lastTiered\":79"));
         var all = new TreeMap<String, Object>();
         for (String topic : TOPICS) {
             // Compaction goes on by itself, so only the last record of each key is certain.
