@@ -17,7 +17,7 @@ introduction: |
 
   Moldau can share a cluster and a data directory with Apache Kafka, so it adds no API and no type of metadata record. This page
   lists what it does add, since which release, and what Apache Kafka and earlier releases do with it. To see what your own cluster
-  would lose, run [`moldau cluster extensions`](../get-started/migrate-from-kafka.md#roll-back-to-apache-kafka).
+  would lose, run [`moldau cluster extensions`](../get-started/roll-back-to-kafka.md).
 
   A released name or number keeps its meaning. A stored text of several fields can get more fields at its end, and any other change
   takes a new name.

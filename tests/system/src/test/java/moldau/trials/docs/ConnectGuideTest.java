@@ -35,7 +35,7 @@ class ConnectGuideTest {
     /// `.ci/run` downloads the worker into this directory, and runs the guide's `mvn` commands there.
     private static final Path DOWNLOADS = Path.of("target/connect").toAbsolutePath();
     static final Path WORKER_JARS = DOWNLOADS.resolve("worker");
-    private static final Page GUIDE = Page.of("docs/develop/kafka-connect.md").without(IcebergRecipe.HEADING);
+    private static final Page GUIDE = Page.of("docs/develop/kafka-connect.md");
     private static final String WORKER = "./moldau connect";
     private static final String ORDERS = "psql shop -At -c \"select id, item from orders\"";
 

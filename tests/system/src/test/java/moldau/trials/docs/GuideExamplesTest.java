@@ -46,9 +46,10 @@ class GuideExamplesTest {
         for (String command : PageSession.commands(Page.of("docs/get-started/migrate-from-kafka.md"))) {
             // The page leaves it to the reader how to stop Apache Kafka.
             if (command.contains("moldau server start")) reader.stop("kafka-server-start.sh");
-            if (command.contains("moldau server stop")) produce("from Moldau");
             reader.type(command);
         }
+        produce("from Moldau");
+        reader.follow(Page.of("docs/get-started/roll-back-to-kafka.md"));
 
         reader.type("./moldau consume moved --from-beginning --exit -b localhost:9092");
         assertEquals("from Kafka\nfrom Moldau\n", reader.output("consume moved"));
@@ -103,7 +104,8 @@ class GuideExamplesTest {
         reader.type("./moldau");
         reader.follow(Page.of("docs/develop/share-groups.md"));
         reader.follow(Page.of("docs/develop/schema-registry.md"));
-        reader.follow(Page.of("docs/develop/csv-and-sql.md"));
+        reader.follow(Page.of("docs/develop/import-and-export.md"));
+        reader.follow(Page.of("docs/develop/sql.md"));
         reader.follow(Page.of("docs/operate/quotas.md"));
 
         assertEquals(10, reader.output("--share workers").lines().count());

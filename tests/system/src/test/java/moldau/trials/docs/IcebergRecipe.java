@@ -13,14 +13,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The Connect guide's recipe writes a topic into an Iceberg table, each record once, also over a restart of the
+/// The Iceberg guide's recipe writes a topic into an Iceberg table, each record once, also over a restart of the
 /// worker, a change to Avro and a new column. Cents stay.
 /// PyIceberg reads the table, and SeaweedFS is its bucket and its catalog.
 /// It is no part of CI: `.ci/release iceberg` downloads what it needs, and runs it.
 @Tag("long")
 class IcebergRecipe {
-    static final String HEADING = "A topic into Iceberg";
-    private static final Page RECIPE = Page.of("docs/develop/kafka-connect.md").section(HEADING);
+    private static final Page RECIPE = Page.of("docs/develop/iceberg.md");
     private static final Path SINK = ConnectGuideTest.WORKER_JARS.resolveSibling("iceberg");
     private static final Path PROGRAMS = Path.of(System.getenv().getOrDefault("MOLDAU_ICEBERG", "/nonexistent"));
     private static final String WORKER = "./moldau connect";
