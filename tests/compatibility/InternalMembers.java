@@ -4,6 +4,7 @@ import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 /// Finds the members of the public API that have another of Moldau's types in their signature. FILE has the names of
 /// the public API's classes.
 ///
-/// - `InternalMembers members FILE` prints these members, and fails for one that is not marked `@Internal`.
+/// - `InternalMembers members FILE` prints these members, and fails for one that is not marked `@Internal`. It also
+///   prints the classes that have such a type in their declaration, of which the list has none.
 /// - `InternalMembers types FILE` prints those other types, and the types that records among them consist of.
 public final class InternalMembers {
     /// A name that is followed by a dot is the member's own class.
@@ -27,11 +29,16 @@ public final class InternalMembers {
 
     void main(String[] arguments) throws IOException {
         listed = Set.copyOf(Files.readAllLines(Path.of(arguments[1])));
-        List<Member> members = listed.stream().map(InternalMembers::load).filter(InternalMembers::isOffered)
-                .flatMap(InternalMembers::offeredMembers).filter(each -> !internalTypes(each).isEmpty())
-                .distinct().toList();
+        List<Class<?>> classes =
+                listed.stream().<Class<?>>map(InternalMembers::load).filter(InternalMembers::isOffered).toList();
+        List<Member> members = classes.stream().flatMap(InternalMembers::offeredMembers)
+                .filter(each -> !internalTypes(signature(each)).isEmpty()).distinct().toList();
         switch (arguments[0]) {
-            case "members" -> printMembers(members);
+            case "members" -> {
+                classes.stream().map(InternalMembers::declaration).filter(each -> !internalTypes(each).isEmpty())
+                        .sorted().forEach(IO::println);
+                printMembers(members);
+            }
             case "types" -> {
                 members.forEach(this::addTypes);
                 exposedTypes.forEach(IO::println);
@@ -40,7 +47,7 @@ public final class InternalMembers {
         }
     }
 
-    private static void printMembers(List<Member> members) {
+    private void printMembers(List<Member> members) {
         members.stream().filter(each -> !declaresSetting(each)).map(InternalMembers::signature).sorted()
                 .forEach(IO::println);
         List<Member> unmarked = members.stream().filter(each -> !isMarked(each)).toList();
@@ -48,13 +55,14 @@ public final class InternalMembers {
         if (!unmarked.isEmpty()) System.exit(1);
     }
 
-    /// A new setting has to join its table, and exposes no type that the others there do not.
-    private static boolean declaresSetting(Member member) {
-        return member instanceof Field field && field.getType().getName().equals("moldau.base.settings.Setting");
+    /// A new setting has to join its table. Its value must not be of an internal type.
+    private boolean declaresSetting(Member member) {
+        return member instanceof Field
+                && internalTypes(signature(member)).equals(List.of("moldau.base.settings.Setting"));
     }
 
     private void addTypes(Member member) {
-        for (String name : internalTypes(member)) {
+        for (String name : internalTypes(signature(member))) {
             Class<?> type = load(name);
             if (exposedTypes.add(name) && type.isRecord()) {
                 Stream.of(type.getRecordComponents()).forEach(each -> addTypes(each.getAccessor()));
@@ -62,8 +70,8 @@ public final class InternalMembers {
         }
     }
 
-    private List<String> internalTypes(Member member) {
-        return OUR_TYPE.matcher(signature(member)).results().map(MatchResult::group)
+    private List<String> internalTypes(String signature) {
+        return OUR_TYPE.matcher(signature).results().map(MatchResult::group)
                 .filter(each -> !listed.contains(each)).toList();
     }
 
@@ -71,9 +79,18 @@ public final class InternalMembers {
         return member instanceof Field field ? field.toGenericString() : ((Executable) member).toGenericString();
     }
 
+    private static String declaration(Class<?> type) {
+        Stream<Type> supertypes =
+                Stream.concat(Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()));
+        return type.toGenericString() + " extends " + supertypes.map(Type::getTypeName).toList();
+    }
+
+    /// A program's subclass also inherits the protected members of a superclass that is not public.
     private static Stream<Member> offeredMembers(Class<?> type) {
-        return Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields(),
-                type.getMethods(), type.getFields()).flatMap(Stream::of)
+        Stream<Member[]> declared = Stream.<Class<?>>iterate(type, each -> each != null, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods(), each.getDeclaredFields()));
+        return Stream.concat(declared, Stream.of(type.getDeclaredConstructors(), type.getMethods(), type.getFields()))
+                .flatMap(Stream::of)
                 .filter(each -> !each.isSynthetic() && isOffered(each.getModifiers()));
     }
 
