@@ -9,6 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Stores answer as those of Apache Kafka Streams do, and log the same bytes.
+///
+/// `-Dstores.from=SEED` and `-Dstores.to=SEED` choose the seeds.
 @Tag("libraries")
 @Tag("sampled")
 class RandomStoreTest {

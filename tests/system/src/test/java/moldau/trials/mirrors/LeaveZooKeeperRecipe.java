@@ -24,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Types the page "Leave ZooKeeper" on a [ZooKeeperSource], while an application runs on that release's clients. It
 /// runs only when it is named: `.ci/release zookeeper`.
+///
+/// `OLD_KAFKA=2.1.1` or `3.5.2` makes that step use another release than 2.8.2.
 class LeaveZooKeeperRecipe {
     private static final String PAGE = "get-started/leave-zookeeper.md";
     private static final String KSQL = "_confluent-ksql-default__command_topic";

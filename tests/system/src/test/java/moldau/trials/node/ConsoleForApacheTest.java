@@ -32,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau console` for an Apache Kafka broker with TLS and SCRAM. In a browser, a user finds one record among
 /// many, moves a group past it, and sends it again.
+///
+/// `-Dconsole.records=N` sets the number of records, and `SCREENSHOTS=DIRECTORY` keeps pictures of the pages.
 @Tag("long")
 @Tag("browser")
 class ConsoleForApacheTest {

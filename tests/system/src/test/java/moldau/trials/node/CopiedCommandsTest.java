@@ -20,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Every command that the console offers does what the button beside it does. The script fills in each form on two
 /// equal clusters, presses the button on one, runs the command on the other, and compares them.
+///
+/// `-Dcopied.parts="groups access"` tries only those forms.
 @Tag("long")
 @Tag("browser")
 class CopiedCommandsTest {

@@ -14,6 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `-Doperator.seeds` seeds of the random operator, beginning with `-Doperator.from`. A seed that fails prints all
 /// its commands with their output.
+///
+/// The operator runs the real commands of mirror, backup, restore and undelete in any order, on two simulated clusters
+/// that must equal a model. In two of three seeds, a tool enforces its topic settings meanwhile, as Strimzi and
+/// Terraform do.
 @Tag("long")
 @Tag("services")
 class RandomOperatorTest {

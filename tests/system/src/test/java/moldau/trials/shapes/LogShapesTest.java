@@ -36,6 +36,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Other clients read random logs to their end, after everything that rewrites a log, with small and large fetches.
+///
+/// `-Dshapes.count=N` reads more logs, and `-Dshapes.seed=SEED` draws others.
 @Tag("long")
 @Tag("mixed")
 class LogShapesTest {

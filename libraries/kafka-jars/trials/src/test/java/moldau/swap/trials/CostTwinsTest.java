@@ -15,6 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// One program works off a random backlog on Apache's jars and on ours. Ours must finish in a heap in which Apache's
 /// finishes, with at most a quarter more disk at its peak.
+///
+/// `-Dcosts.seeds=N` runs that many seeds, beginning with `-Dcosts.from=SEED`.
 @Tag("long")
 @Tag("libraries")
 class CostTwinsTest {

@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The producer's transactions in a [ProducerSimulation]; and, as a test of that, faults that are put into the machine
 /// one at a time, of which it must find each. It is in this module because it runs against the broker's coordinator.
+///
+/// `-Dmoldau.transactions=N` sets the number of transactions.
 @Tag("long")
 class TransactionMachineTest {
     private static final int TRANSACTIONS = Integer.getInteger("moldau.transactions", 100_000);
