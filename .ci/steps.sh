@@ -40,6 +40,12 @@ in_group() { # COMMAND
   return $status
 }
 
+# Maven succeeds although it has skipped tests, so the reports that the step has written are read for them.
+skipped_tests() {
+  find {*,libraries/kafka-jars}/*/target/surefire-reports -name 'TEST-*.xml' -newer "$RESULT/commit" \
+    -exec "$JDK/bin/java" .ci/SkippedTests.java {} + 2> /dev/null
+}
+
 # Prints what .ci/install.sh could not install for the step in RESULT, and the trials and tests that it skipped. A test
 # that runs only with a system property, or only on another Java, is not meant for that step. Maven can leave escape
 # sequences in front of a note.
@@ -56,13 +62,15 @@ run_step() { # NAME
   remark=${RESULT#"$PWD"/}/log
   say "$LIST: $1 began at $(date +%H:%M), and writes to $remark"
   rm -rf "$RESULT" && mkdir -p "$RESULT" || exit 1
+  git describe --always --dirty --exclude '*' > "$RESULT/commit" 2> /dev/null
   if ! in_group "${command_of[$1]}"; then
     result=FAILED
     tail -n 20 "$RESULT/log" >&2
-  elif [ -n "$(lacking)" ]; then
-    result=PARTIAL remark="it ran without $(lacking)"
+  else
+    skipped_tests >> "$RESULT/log"
+    [ -z "$(lacking)" ] || result=PARTIAL remark="it ran without $(lacking)"
   fi
-  rows+=("$1" "$result" $(((SECONDS - began + 30) / 60)) "$remark")
+  rows+=("$1" "$result" $(((SECONDS - began + 30) / 60)) "$(< "$RESULT/commit")" "$remark")
   [ $result = passed ]
 }
 
@@ -90,6 +98,6 @@ run_steps() { # [--list | STEP...]
   # The watcher of a run that was just killed holds the lock until it has stopped that run's processes.
   flock --wait 8 9 || { say "$LIST: another list of steps is running, and the two would disturb each other"; return 2; }
   for name in "$@"; do run_step "$name" || repeat+=("$name"); done
-  printf '%-20s %-8s %7s  %s\n' step result minutes log "${rows[@]}"
+  printf '%-20s %-8s %7s  %-16s %s\n' step result minutes commit log "${rows[@]}"
   [ ${#repeat[@]} = 0 ] || { echo "To repeat what has not passed: .ci/$LIST ${repeat[*]}"; return 1; }
 }

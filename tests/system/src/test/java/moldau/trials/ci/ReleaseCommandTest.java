@@ -22,7 +22,7 @@ class ReleaseCommandTest {
     void begin(@TempDir Path home) throws Exception {
         clone = new ScratchClone(home, ".ci/release", ".ci/benchmarks", ".ci/endurance", ".ci/steps.sh",
                 ".ci/first-seed", ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
-                "bin/memory.sh", "docs/reference/benchmarks.md");
+                ".ci/SkippedTests.java", "bin/memory.sh", "docs/reference/benchmarks.md");
         clone.commit();
     }
 
@@ -77,6 +77,28 @@ class ReleaseCommandTest {
                 step browser 1 'missing chromium'
                 """);
         assertEquals(List.of("nightly passed", "rootless PARTIAL", "browser PARTIAL"), table(1, ".ci/release"));
+    }
+
+    @Test
+    void aSkipThatOnlyMavensReportShowsCountsForTheStepThatWroteIt() throws Exception {
+        clone.write("../report.xml", """
+                <testsuite><testcase classname="a.OrdersTest"><skipped message="needs Fray"/></testcase></testsuite>
+                """);
+        declare("""
+                # The files' clock is coarse, so the step writes until its report is younger than the step.
+                report() { until [ "$1" -nt "$RESULT/commit" ]; do install -D ../report.xml "$1"; done; }
+                step orders 1 'report tests/system/target/surefire-reports/TEST-a.OrdersTest.xml'
+                step next 1 true
+                """);
+        assertEquals(List.of("orders PARTIAL", "next passed"), table(1, ".ci/release"));
+    }
+
+    @Test
+    void theTableNamesTheCommitAndWhetherItWasChanged() throws Exception {
+        declare("step first 1 true\n");
+        String commit = clone.run(0, "git rev-parse --short HEAD").getFirst();
+
+        assertTrue(clone.run(0, ".ci/release").getLast().contains(" " + commit + "-dirty "));
     }
 
     @Test
