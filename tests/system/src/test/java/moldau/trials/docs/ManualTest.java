@@ -76,10 +76,7 @@ class ManualTest {
                 .filter(page -> !page.name().matches("docs/reference/(upgrade-notes|extensions)\\.md"))
                 .map(page -> page.name().equals("docs/reference/csv-and-sql.md")
                         ? page.without("Queries for a certain release") : page)
-                // Figures name the release that was measured.
-                .filter(page -> !page.name().startsWith("docs/reference/benchmarks"))
-                .flatMap(page -> page.text().lines().filter(line -> !line.startsWith(ReadmeFigures.ORIGIN))
-                        .filter(early.asPredicate()).map(line -> page.name() + ": " + line))
+                .flatMap(page -> page.text().lines().filter(early.asPredicate()).map(line -> page.name() + ": " + line))
                 .toList());
     }
 

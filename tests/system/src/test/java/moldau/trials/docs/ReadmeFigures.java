@@ -7,11 +7,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/// Copies the README's figures, and the releases that they are of, from the benchmark pages.
+/// Copies the README's figures, and the release that they are of, from the benchmark pages.
 record ReadmeFigures(Page benchmarks, Page failover) {
-    /// How the line begins that names the measured releases.
-    static final String ORIGIN = "The table is of ";
-
+    private static final String ORIGIN = "The figures on this page are of ";
     private static final String HEADER = "| measurement | Moldau | Apache Kafka |\n|---|---|---|\n";
     private static final String ONE_LOOP = "Broker, 1 event loop";
     private static final String EIGHT_LOOPS = "Broker, 8 event loops";
@@ -36,17 +34,22 @@ record ReadmeFigures(Page benchmarks, Page failover) {
     String writtenInto(String readme) {
         Map<String, String> killed = failover.row("Beside Apache Kafka", "A broker is killed.");
         Map<String, String> silent = failover.row("Beside Apache Kafka", "writes to partitions that it led");
-        // A table has no column of releases if all its rows are of the one that the page names first.
-        String release = killed.containsKey("release") ? killed.get("release")
-                : find(failover.text(), "Moldau\\s(\\d+\\.\\d+\\.\\d+)").group(1);
         String origin = find(benchmarks.text(), "These tables were measured with (.+?), on ").group(1);
+        if (!release(origin).equals(release(failover.text()))) {
+            throw new IllegalArgumentException("The README's figures must be of one release, but " + failover.name()
+                    + " names " + release(failover.text()) + " and " + benchmarks.name() + " names " + release(origin));
+        }
 
         String text = withWait(readme, "writes wait", killed.get(APACHES_CLIENT));
         text = withWait(text, "Apache Kafka takes", killed.get("Apache Kafka"));
         text = withWait(text, "client still waits", silent.get(APACHES_CLIENT));
-        text = replace(text, ORIGIN + "(.*)", origin + ", and the waits above are of Moldau " + release + ".");
+        text = replace(text, ORIGIN + "(.*)", origin + ".");
         return replace(text, Pattern.quote(HEADER) + "((?:\\|.*\n)+)",
                 HEADLINES.stream().map(this::line).collect(Collectors.joining()));
+    }
+
+    private static String release(String text) {
+        return find(text, "Moldau\\s(\\d+\\.\\d+\\.\\d+)").group(1);
     }
 
     private String line(Headline headline) {

@@ -1,6 +1,8 @@
 package moldau.trials.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,5 +31,17 @@ class ReadmeFiguresTest {
                 .replaceAll("\\d[\\d.]*(?=\\s+(?:[mµ]?s|[MG]B|times)\\b|\\s?%)|(?<=Moldau )\\d[\\d.]*\\d", "999");
 
         assertEquals(figures.writtenInto(readme.text()), figures.writtenInto(wrong));
+    }
+
+    @Test
+    void figuresOfTwoReleasesAreRefused() {
+        Page failover = figures.failover();
+        var mixed = new ReadmeFigures(figures.benchmarks(),
+                new Page(failover.file(), failover.text().replaceFirst("Moldau \\d[\\d.]*\\d", "Moldau 99.0.0")));
+
+        String message = assertThrows(IllegalArgumentException.class, () -> mixed.writtenInto(readme.text()))
+                .getMessage();
+
+        assertTrue(message.contains("failover.md names 99.0.0"), message);
     }
 }
