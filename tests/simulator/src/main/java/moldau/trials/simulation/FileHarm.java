@@ -52,6 +52,8 @@ final class FileHarm {
         // A node that has the files open may miss them only at its restart, which healing would call off.
         if (keepsRunning && aftermath.untilHealedNanos() <= restartNanos) return false;
         if (losesRecords ? !budget.mayLoseDisk(machine) : !budget.mayEnd(machine)) return false;
+        // The budget has counted another loss, but a clean stop tells the controller nothing of the missing files.
+        if (losesRecords && lost != null && lost.machine() == machine) machine.losesFiles();
         var chance = new Chance(stage.plan().seed(), "files", fault.number());
         ClusterImage image = machine.image();
         if (keepsRunning && areDisksWell(machine)) deleteByHand(logs(machine, image), chance);

@@ -73,6 +73,20 @@ class EverythingTest {
         }
     }
 
+    /// A running broker loses its active segment, and a second fault of its files stops it cleanly. The controller then
+    /// elects it from the eligible replicas, before it has reported the loss.
+    @Test
+    @Tag("long")
+    void aBrokerThatIsElectedWithMissingFilesLosesNoRecord() {
+        long seed = 0xa15001220L;
+
+        Report report = Simulation.run(
+                Plan.of(seed, Profile.drawn(seed, Profile.Shape.everything(seed))).withPast(true).thorough());
+
+        assertTrue(report.held(),
+                () -> "./moldau simulate run " + seed + " --shape everything --thorough yes\n" + report);
+    }
+
     @Test
     @Tag("long")
     void theSamePlanIsTheSameRun() {
