@@ -91,9 +91,13 @@ record SeedRun(long seed, NamedShape shape, Options options) {
             TwinTrial.Comparison it = shape == NamedShape.TWINS ? TwinTrial.run(seed) : PlannedTrial.run(seed);
             return new Result(it.invariant(), it.what(), it.nanos(), it.events(), it.fingerprint(), it.reached(), null);
         }
-        MirrorTrial.Outcome outcome = hasPast() ? MirrorTrial.runWithPast(seed) : MirrorTrial.run(seed);
+        MirrorTrial.Outcome outcome = runMirroring();
         return new Result(outcome.invariant(), outcome.cause() == null ? "" : outcome.cause().toString(),
                 outcome.nanos(), 0, outcome.fingerprint(), outcome.reached(), null);
+    }
+
+    MirrorTrial.Outcome runMirroring() {
+        return hasPast() ? MirrorTrial.runWithPast(seed) : MirrorTrial.run(seed);
     }
 
     /// The command that repeats it.

@@ -109,7 +109,7 @@ public final class Simulate {
         SeedRun run = seed();
         System.out.println("shape " + run.shape());
         if (run.shape().usesTwinCluster()) return repeatTwins(run);
-        if (!run.shape().hasPlan()) return repeatMirroring(run.seed());
+        if (!run.shape().hasPlan()) return repeatMirroring(run);
         Plan plan = run.plan();
         if (options.has("until")) {
             plan = plan.until(Long.parseLong(options.text("until", "")) * 1_000_000);
@@ -128,10 +128,10 @@ public final class Simulate {
         return result.held() ? 0 : 1;
     }
 
-    private static int repeatMirroring(long seed) {
-        MirrorTrial.Outcome outcome = MirrorTrial.run(seed);
-        System.out.printf("seed 0x%x  %s after %d ms%n", seed, outcome.cause() == null ? "held" : outcome.invariant(),
-                outcome.nanos() / 1_000_000);
+    private static int repeatMirroring(SeedRun run) {
+        MirrorTrial.Outcome outcome = run.runMirroring();
+        System.out.printf("seed 0x%x  %s after %d ms%n", run.seed(),
+                outcome.cause() == null ? "held" : outcome.invariant(), outcome.nanos() / 1_000_000);
         outcome.reached().forEach((state, count) -> System.out.println("  " + count + " x " + state));
         if (outcome.cause() != null) outcome.cause().printStackTrace(System.out);
         return outcome.cause() == null ? 0 : 1;
