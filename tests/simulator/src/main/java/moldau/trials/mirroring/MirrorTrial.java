@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import moldau.base.sim.Chance;
@@ -18,6 +19,7 @@ import moldau.trials.past.PastTrait;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.MirrorReport;
 import moldau.wire.mirror.TopicMirror;
 
 /// One seed: site `west` is written to and mirrored by site `east`, while both suffer faults.
@@ -37,6 +39,9 @@ public final class MirrorTrial {
     private final Chance chance;
     private final Map<String, Integer> reached = new TreeMap<>();
     private final Map<TopicPartition, Long> inheritedStarts = new TreeMap<>();
+    /// The topics of which east had copied nothing at its failover, although west had long been electing their leaders.
+    /// East's own leader epochs then lie below those of west, so no failback can tell where the logs diverge.
+    private final Set<String> uncopiedOldTopics = new TreeSet<>();
     private final SiteAdmin west;
     private final SiteAdmin east;
     private final SiteFaults faults;
@@ -175,6 +180,10 @@ public final class MirrorTrial {
     private List<SiteWriter> failOver(List<SiteWriter> old, List<SiteWriter> early) {
         List<SiteWriter> fresh = early.isEmpty() ? writers(east) : early;
         universe.run(chance.below(2 * SECOND));
+        for (TopicPartition each : PARTITIONS) {
+            boolean isFarBehind = west.site.leaderEpoch(each) - east.site.leaderEpoch(each) >= TopicMirror.EPOCH_GAP;
+            if (isFarBehind) uncopiedOldTopics.add(each.topic());
+        }
         finish(east, MirrorPhase.CLOSING);
         old.forEach(SiteWriter::abandon);
         saw("a failover");
@@ -186,8 +195,10 @@ public final class MirrorTrial {
         faults.ambush(target.site);
         target.move(phase);
         target.until("the mirror is promoted", () -> {
-            target.report().partitions().stream().filter(each -> each.state() == MirrorProgress.State.STOPPED)
+            MirrorReport report = target.report();
+            report.partitions().stream().filter(each -> each.state() == MirrorProgress.State.STOPPED)
                     .forEach(each -> remedy(target, each));
+            if (target == west) report.notes().forEach(this::deleteIfNotContinued);
             return target.site.mirror().phase() == MirrorPhase.PROMOTED;
         });
     }
@@ -203,6 +214,16 @@ public final class MirrorTrial {
         } else {
             saw("a topic was copied again");
             target.delete(stopped.topic());
+        }
+    }
+
+    /// Does what the note says about a topic that the failback has reason to refuse.
+    private void deleteIfNotContinued(MirrorReport.Note note) {
+        for (String topic : List.copyOf(uncopiedOldTopics)) {
+            if (!note.text().startsWith("topic " + topic + " exists here already")) continue;
+            saw("a failback refused an old topic that was never copied");
+            uncopiedOldTopics.remove(topic);
+            west.delete(topic);
         }
     }
 

@@ -164,6 +164,10 @@ final class Site {
         return found == null || !found.hasLeader() ? null : endpoint(found.leader());
     }
 
+    int leaderEpoch(TopicPartition partition) {
+        return image().topic(partition.topic()).partition(partition.partition()).leaderEpoch();
+    }
+
     /// @return null if there is none
     MirrorDefinition mirror() {
         return MirrorDefinition.all(image().config(ConfigResource.ALL_BROKERS).toMap()).get(SiteAdmin.MIRROR);

@@ -1,5 +1,6 @@
 package moldau.trials.mirroring;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -22,5 +23,15 @@ class MirrorTrialTest {
         }
 
         assertTrue(reached.containsAll(List.of("a promotion", "a failover", "a failback")), reached::toString);
+    }
+
+    /// The old primary is away from the mirror's start until the failover, and has had thousands of elections.
+    @Test
+    void aFailbackCopiesAnOldTopicAgainThatWasNeverMirrored() {
+        MirrorTrial.Outcome outcome = MirrorTrial.runWithPast(0xa150013e9L);
+
+        assertNull(outcome.cause());
+        assertTrue(outcome.reached().keySet().containsAll(
+                List.of("a failback refused an old topic that was never copied", "a failback")), outcome::toString);
     }
 }
