@@ -236,6 +236,11 @@ public final class Log {
         return segments.count();
     }
 
+    /// The number of segments from the one that holds `offset` to the active one.
+    public int segmentsFrom(long offset) {
+        return segments.count() - segments.indexOf(offset);
+    }
+
     /// What is known of producers here. Owned by this log.
     public Producers producers() {
         return producers.all();

@@ -22,6 +22,8 @@ final class MoveCopier {
     static final int PIECE_BYTES = 1 << 20;
     /// Written so lately that it is in memory.
     private static final int NEAR_BYTES = 64 << 10;
+    /// Each segment takes several disk operations, however few bytes a quiet topic has put into it.
+    private static final int NEAR_SEGMENTS = 32;
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final LogMoves moves;
@@ -116,8 +118,8 @@ final class MoveCopier {
     private boolean isNear(LogMove move) {
         Log log = move.partition.log();
         long from = move.copy.endOffset();
-        return from < log.endOffset() && from >= log.startOffset() && log.bytesFrom(from) <= NEAR_BYTES
-                && !shard.throttles().moving().isExceeded();
+        return from < log.endOffset() && from >= log.startOffset() && log.segmentsFrom(from) <= NEAR_SEGMENTS
+                && log.bytesFrom(from) <= NEAR_BYTES && !shard.throttles().moving().isExceeded();
     }
 
     private void takeRest(LogMove move) {

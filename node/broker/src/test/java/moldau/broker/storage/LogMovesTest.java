@@ -50,6 +50,21 @@ class LogMovesTest extends MovingReplica {
         assertEquals(expected(records), values(life.partition()));
     }
 
+    /// The whole log has so few bytes that they alone would let one turn copy it.
+    @Test
+    void aReplicaWithManySmallSegmentsMovesInShortTurns() {
+        records = 20 * RECORDS;
+        Life life = firstLife();
+        assertTrue(universe.runUntil(() -> synced == records, PATIENCE_NANOS));
+        assertTrue(life.partition().log().segmentCount() > 80);
+        universe.turnBudget().enforce(500, 256 << 10);
+
+        life.on(() -> life.moves.begin(life.partition(), life.dirs.find(B)));
+        life.awaitAt(B);
+
+        assertEquals(expected(records), values(life.partition()));
+    }
+
     @Test
     void aMoveThatIsCalledOffLeavesNothingBehind() {
         Life life = firstLife();
