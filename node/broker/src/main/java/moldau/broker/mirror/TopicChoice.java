@@ -150,6 +150,8 @@ public final class TopicChoice {
         }
         boolean hasChanged = here.highestEpoch() >= TopicMirror.firstOwnEpoch(promotedAt)
                 || here.partitions() > Integer.parseInt(promotedAt.split(":")[1]);
-        return hasChanged ? exists + ", and has changed too much since the failover. Delete it to copy it again." : "";
+        if (!hasChanged) return "";
+        return exists + ", and has changed too much since the failover, or was never copied. Back up the records that"
+                + " the source lacks, and delete it to copy it again.";
     }
 }
