@@ -12,6 +12,8 @@ final class Unregistration {
     private static final long LOOK_NANOS = SECOND / 2;
     /// After healing. It is far more than the others need to start, and less than `moldau.election.wait.ms`.
     private static final long ELECTED_WITHIN_NANOS = 30 * SECOND;
+    /// After healing. A fault can be drawn to last a minute, which would leave no time for the elections.
+    private static final long UNREGISTERED_WITHIN_NANOS = 5 * SECOND;
 
     private final Stage stage;
     private final Cluster cluster;
@@ -41,7 +43,8 @@ final class Unregistration {
         absent = machine;
         machine.stayAway();
         budget.underWay(machine);
-        stage.universe().after(fault.lastsNanos(), this::look);
+        long latestNanos = aftermath.untilHealedNanos() + UNREGISTERED_WITHIN_NANOS;
+        stage.universe().after(Math.min(fault.lastsNanos(), latestNanos), this::look);
         return true;
     }
 

@@ -91,6 +91,18 @@ class FocusTest {
         assertEquals(Set.of(), unreached);
     }
 
+    /// The seed's fault is drawn to last a minute, far beyond the end of all faults.
+    @Test
+    void anOperatorUnregistersABrokerInTimeForTheElections() {
+        long seed = 0xa15001b9dL;
+
+        Report report = Simulation.run(
+                Plan.of(seed, Profile.drawn(seed, Profile.Shape.focused(Focus.PROTOCOL, seed))).thorough());
+
+        assertTrue(report.held(), report::toString);
+        assertTrue(report.reached().containsKey("all partitions were led without an unregistered broker"));
+    }
+
     @Test
     void nothingIsLostWhileHostsMove() {
         assertHolds(Focus.HOSTS, 0, "an address passed to another cluster", "fault " + FaultKind.LOSE_NAMES.code(),
