@@ -256,6 +256,7 @@ final class DroppedReplicas implements Shard.Drops {
     }
 
     private void dispose(Replica replica, boolean isKept) {
+        if (isKept) replica.directory.hasKeptDroppedLog().set(true);
         if (isStopped || opener.isOffline(replica.directory)) return;
         shard.work(replica.directory.disk().dir()).run(null,
                 () -> opener.kept().dispose(replica.directory, replica.name, replica.topicId, isKept),

@@ -95,7 +95,8 @@ final class BrokerState implements Cloneable {
 
     /// @param highWatermark as its checkpoint has it
     void end(boolean isClean, long highWatermark) {
-        cleanLife = isClean && phase == Phase.REGISTERED && flaw != Flaw.DROPPED ? life : -1;
+        boolean isDropped = flaw == Flaw.DROPPED || flaw == Flaw.KEPT_AFTER_DROP;
+        cleanLife = isClean && phase == Phase.REGISTERED && !isDropped ? life : -1;
         log = log.withHighWatermark(highWatermark);
         phase = Phase.DOWN;
         view = null;
@@ -103,7 +104,7 @@ final class BrokerState implements Cloneable {
         leading = null;
         following = null;
         claim = null;
-        if (flaw == Flaw.DROPPED || flaw == Flaw.KEPT_AFTER_DROP) flaw = Flaw.NONE;
+        if (isDropped) flaw = Flaw.NONE;
     }
 
     void drop() {
