@@ -63,6 +63,11 @@ final class Elections {
         change(topic, index, new Moved(broker, NOBODY, NOBODY));
     }
 
+    /// The same, in one record with another change of the partition.
+    void withoutReplica(TopicImage topic, int index, int broker, PartitionChange.Wanted besides) {
+        change(topic, index, new Moved(broker, NOBODY, NOBODY), besides);
+    }
+
     /// Elects any replica where nobody in sync is alive and the topic allows it.
     void uncleanly() {
         eachPartition((topic, index) -> {
@@ -100,9 +105,11 @@ final class Elections {
     }
 
     private void change(TopicImage topic, int index, Moved moved) {
-        PartitionImage partition = topic.partition(index);
-        var wanted = PartitionChange.Wanted.unchanged(partition)
-                .withIsr(partition.isr().without(moved.gone).without(moved.unclean));
+        change(topic, index, moved, PartitionChange.Wanted.unchanged(topic.partition(index)));
+    }
+
+    private void change(TopicImage topic, int index, Moved moved, PartitionChange.Wanted besides) {
+        var wanted = besides.withIsr(besides.isr().without(moved.gone).without(moved.unclean));
         if (moved.unclean != NOBODY) {
             wanted = wanted.withStoppedUncleanly(Ids.of(moved.unclean));
         }

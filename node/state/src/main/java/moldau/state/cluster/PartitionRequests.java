@@ -178,6 +178,11 @@ final class PartitionRequests {
         var wanted = PartitionChange.Wanted.unchanged(partition)
                 .withMoved(new PartitionChange.Moved(broker, directory));
         boolean isOnline = scene.image().broker(broker).isOnline(directory);
+        if (!isOnline && partition.isReassigning()) {
+            // Two changes are both made from this image, so if each ended the reassignment, the last would win.
+            new Elections(scene, records).withoutReplica(topic, index, broker, wanted);
+            return Errors.NONE;
+        }
         // What made it eligible lay in the directory that is gone, however cleanly its broker stopped.
         boolean isMadeAnew = isOnline && !scene.isOnline(partition, broker);
         if (isMadeAnew && partition.elr().has(broker)) wanted = wanted.withStoppedUncleanly(Ids.of(broker));

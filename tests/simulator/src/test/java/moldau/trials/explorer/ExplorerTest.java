@@ -2,6 +2,7 @@ package moldau.trials.explorer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -30,6 +31,11 @@ class ExplorerTest {
     @Test
     void tenEventsAtRandom() {
         for (long seed = 0; seed < WALKS; seed++) if (explorer.walk(seed) instanceof String finding) fail(finding);
+    }
+
+    @Test
+    void aReplicaIsReportedLostWhileAReassignmentMayEnd() {
+        assertNull(explorer.walk(159453565986553L));
     }
 
     @Test
