@@ -105,7 +105,8 @@ final class ImageLedger implements Witness {
         newest.put(log, partition);
         if (before != null) replicas.excuses().changed(image, log, before, partition);
         replicas.inSync(log, name, partition);
-        if (before != null && !WildTopics.has(name.topic())) {
+        // Without eligible leader replicas, a reassignment ends by Apache Kafka's rule.
+        if (before != null && image.isElrEnabled() && !WildTopics.has(name.topic())) {
             assignments.changed(name, before, partition, id -> isAnew(image, id));
         }
         if (before == null || !partition.hasLeader()) return;
