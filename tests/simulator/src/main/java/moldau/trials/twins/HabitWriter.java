@@ -9,6 +9,8 @@ import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Ids;
 import moldau.trials.twins.TwinStory.Habit;
 
 /// A producer that writes numbered records to every partition of its topic, and remembers what it was told.
@@ -21,6 +23,8 @@ final class HabitWriter {
     private final Producer producer;
     /// With `acks=0`, these are the records that have left the producer.
     private final BitSet acknowledged = new BitSet();
+    /// The partitions in which a record may be stored twice.
+    private final BitSet mayRepeat = new BitSet();
     private long turnMs = TURN_MS;
     private int sent;
     private int failed;
@@ -68,6 +72,15 @@ final class HabitWriter {
         });
     }
 
+    /// A partition whose only replica stops has nobody to hand over to. A write that still waits for its flush then
+    /// fails, as on Apache Kafka, and only an idempotent retry is recognized.
+    void expectStop(ClusterImage image, int broker) {
+        if (habit == Habit.IDEMPOTENT) return;
+        for (int i = 0; i < partitions; i++) {
+            if (image.topic(topic(habit)).partition(i).replicas().equals(Ids.of(broker))) mayRepeat.set(i);
+        }
+    }
+
     void quiet() {
         isQuiet = true;
     }
@@ -82,7 +95,8 @@ final class HabitWriter {
         var stored = new BitSet();
         var twice = new BitSet();
         for (int i = 0; i < partitions; i++) {
-            admin.read(topic(habit), i, number -> (stored.get(number) ? twice : stored).set(number));
+            BitSet repeats = mayRepeat.get(i) ? stored : twice;
+            admin.read(topic(habit), i, number -> (stored.get(number) ? repeats : stored).set(number));
         }
         acknowledged.andNot(stored);
         costs.put("lost records of " + topic(habit), acknowledged.cardinality());

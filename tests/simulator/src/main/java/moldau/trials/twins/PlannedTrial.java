@@ -63,7 +63,9 @@ public final class PlannedTrial {
         while (steps.size() < STEPS) {
             universe.run((100 + chance.below(1_000)) * TwinAdmin.MILLISECOND);
             steps.add(Step.values()[chance.below(Step.values().length)]);
-            take(steps.getLast(), 1 + chance.below(story.brokers()));
+            int node = 1 + chance.below(story.brokers());
+            if (steps.getLast() == Step.RESTART) writers.forEach(each -> each.expectStop(cluster.image(), node));
+            take(steps.getLast(), node);
             admin.await("all replicas are in sync after " + steps, () -> cluster.replicasOutOfSync() == 0);
             reached.merge("a planned change: " + steps.getLast(), 1, Integer::sum);
         }

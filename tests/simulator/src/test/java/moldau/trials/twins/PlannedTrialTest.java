@@ -36,6 +36,11 @@ class PlannedTrialTest {
     }
 
     @Test
+    void theOnlyReplicaLosesNothingIfItStopsDuringAFlush() {
+        assertEquals("", PlannedTrial.run(0x9105ad287bc8L).what());
+    }
+
+    @Test
     void anElectionDoesNotWaitForTheNextHeartbeat() {
         start();
 
