@@ -49,7 +49,11 @@ final class Excuses {
             if (broker > cluster.machines().size() || cluster.machine(broker).losses() == 0) continue;
             Machine machine = cluster.machine(broker);
             var replica = new Replica(broker, log);
-            if (Directories.LOST.equals(after.directory(broker))) reported.put(replica, machine.losses());
+            // An earlier report says nothing of files that were deleted after the broker had opened the log again.
+            boolean isOldReport = machine.hasLostFiles() && Directories.LOST.equals(before.directory(broker));
+            if (Directories.LOST.equals(after.directory(broker)) && !isOldReport) {
+                reported.put(replica, machine.losses());
+            }
             boolean enters = after.isr().has(broker) && !before.isr().has(broker);
             boolean isElectedUnseen = machine.hasLostFiles() && before.elr().has(broker) && after.leader() == broker;
             boolean isKnown =

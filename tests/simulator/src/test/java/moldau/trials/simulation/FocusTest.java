@@ -104,6 +104,11 @@ class FocusTest {
     }
 
     @Test
+    void aReplicaLosesItsOpenFilesAgainBeforeItsReturnIsReported() {
+        assertHolds(Focus.PROTOCOL, 0xcbad565e2319L, "fault " + FaultKind.DELETE_OPEN_FILES.code());
+    }
+
+    @Test
     void nothingIsLostWhileHostsMove() {
         assertHolds(Focus.HOSTS, 0, "an address passed to another cluster", "fault " + FaultKind.LOSE_NAMES.code(),
                 "fault " + FaultKind.SILENCE_CONNECTION.code());
