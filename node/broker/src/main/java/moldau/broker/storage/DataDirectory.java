@@ -133,7 +133,7 @@ public record DataDirectory(
     }
 
     /// Whether logs lie here that were left uncleanly and that nobody has looked into since, perhaps because
-    /// this life ended before it knew which ones are its own.
+    /// this life ended before it knew which ones are its own, or because their topic was deleted.
     boolean isDoubtful() {
         return !inventory.isClean() && !unopened.isEmpty() || !revived.isEmpty() || hasKeptDroppedLog.get();
     }
