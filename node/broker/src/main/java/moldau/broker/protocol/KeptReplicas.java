@@ -3,6 +3,7 @@ package moldau.broker.protocol;
 import java.util.List;
 import java.util.stream.IntStream;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Directories;
 import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
@@ -29,5 +30,11 @@ public record KeptReplicas(Due due, List<Integer> partitions) {
                 hasRestarted ? KeptTopics.isFound(image, topic.id(), self) : known != KeptTopic.Replicas.UNKNOWN;
         if (own.isEmpty() || known == KeptTopic.Replicas.LOST || isReported) return new KeptReplicas(Due.NOTHING, own);
         return new KeptReplicas(hasRestarted ? Due.SEARCH : Due.FLUSH, own);
+    }
+
+    /// Whether the controller had heard before the deletion that a replica was dropped. An undelete then passes it
+    /// over, and the broker need not remember the drop.
+    public static boolean isListedAsLost(ClusterImage image, KeptTopic topic, int index, int self) {
+        return Directories.LOST.equals(KeptTopics.partitions(image, topic).get(index).directory(self));
     }
 }

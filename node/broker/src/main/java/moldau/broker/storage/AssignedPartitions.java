@@ -168,6 +168,11 @@ public final class AssignedPartitions {
         return dropped.offline();
     }
 
+    /// As [DroppedReplicas#keptAfterDrop].
+    List<LogCloser.Closed> keptAfterDrop() {
+        return dropped.keptAfterDrop();
+    }
+
     /// Carries out a change, after those that were asked for before. On the shard's loop.
     ///
     /// @param end of the metadata the change ends with

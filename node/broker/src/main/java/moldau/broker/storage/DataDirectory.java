@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.WorkLock;
@@ -24,20 +23,18 @@ import moldau.wire.Uuid;
 /// @param futures copies that an earlier life began and nobody has gone on with yet; shared as well
 /// @param noted what its checkpoint files say
 /// @param revived those of the unopened logs that were undeleted or dropped, and what to open them with
-/// @param hasKeptDroppedLog whether a log was dropped when its topic was deleted. An undelete would trust that log
-///     after a clean shutdown.
 /// @param claiming keeps a log from being claimed while it is renamed
 public record DataDirectory(
         Uuid id, Disk disk, Logs logs, Logs.Inventory inventory, Set<TopicPartition> unopened,
         Set<TopicPartition> claimed, Map<TopicPartition, Path> futures, CheckpointNotes noted,
-        Map<TopicPartition, OpeningHints> revived, AtomicBoolean hasKeptDroppedLog, WorkLock claiming) {
+        Map<TopicPartition, OpeningHints> revived, WorkLock claiming) {
     public static DataDirectory of(Uuid id, Disk disk, Logs logs, Logs.Inventory inventory) {
         var futures = new ConcurrentSkipListMap<TopicPartition, Path>();
         for (Path each : inventory.future()) futures.put(LogName.parse(each.name()).partition(), each);
         var unopened = new ConcurrentSkipListSet<>(inventory.live());
         return new DataDirectory(id, disk, logs, inventory, unopened, new ConcurrentSkipListSet<>(), futures,
                 new CheckpointNotes(disk, logs, inventory, unopened), new ConcurrentSkipListMap<>(),
-                new AtomicBoolean(), new WorkLock(disk));
+                new WorkLock(disk));
     }
 
     /// Whether the log of that name that is there is of that topic. Blocks.
@@ -133,9 +130,9 @@ public record DataDirectory(
     }
 
     /// Whether logs lie here that were left uncleanly and that nobody has looked into since, perhaps because
-    /// this life ended before it knew which ones are its own, or because their topic was deleted.
+    /// this life ended before it knew which ones are its own.
     boolean isDoubtful() {
-        return !inventory.isClean() && !unopened.isEmpty() || !revived.isEmpty() || hasKeptDroppedLog.get();
+        return !inventory.isClean() && !unopened.isEmpty() || !revived.isEmpty();
     }
 
     @Override

@@ -1,10 +1,8 @@
 package moldau.broker.storage;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import moldau.base.FailureBackoff;
 import moldau.base.fault.DiskFault;
@@ -13,12 +11,14 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.protocol.Discards;
+import moldau.broker.protocol.KeptReplicas;
 import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.OpeningHints;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
+import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
@@ -52,9 +52,8 @@ final class DroppedReplicas implements Shard.Drops {
     private final BiConsumer<TopicPartition, Uuid> reopen;
     /// The dropped replicas, including those that serve again, whose failures still count.
     private final Map<Key, Replica> replicas = new LinkedHashMap<>();
-    /// The replicas that were dropped when their topic was deleted. An undelete trusts a broker that has not restarted,
-    /// and the controller may never have heard of the drop.
-    private final Set<Key> droppedAndKept = new HashSet<>();
+    /// The replicas whose topic was deleted before the controller had heard of their drop. An undelete trusts them.
+    private final Map<Key, Replica> droppedAndKept = new LinkedHashMap<>();
     private boolean isStopped;
 
     private record Key(Uuid topicId, int index) {}
@@ -244,19 +243,27 @@ final class DroppedReplicas implements Shard.Drops {
             old.fence(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             shard.remove(old);
         }
-        boolean isKept = KeptTopics.has(image, topicId);
-        droppedAndKept.removeIf(each -> !KeptTopics.isLiveOrKept(image, each.topicId));
-        if (isKept) droppedAndKept.add(new Key(topicId, index));
-        dispose(replica, isKept);
+        droppedAndKept.keySet().removeIf(each -> !KeptTopics.isLiveOrKept(image, each.topicId));
+        KeptTopic kept = KeptTopics.get(image, topicId);
+        if (kept != null && !KeptReplicas.isListedAsLost(image, kept, index, nodeId)) {
+            droppedAndKept.put(new Key(topicId, index), replica);
+        }
+        dispose(replica, kept != null);
     }
 
     /// Whether a log that has just been opened was dropped when its topic was deleted. Only the first call says so.
     boolean wasKeptAfterDrop(Uuid topicId, int index) {
-        return !droppedAndKept.isEmpty() && droppedAndKept.remove(new Key(topicId, index));
+        return !droppedAndKept.isEmpty() && droppedAndKept.remove(new Key(topicId, index)) != null;
+    }
+
+    /// The dropped logs that an undelete could trust. Their directories must get no clean shutdown marker, because
+    /// the next process does not know of the drop, and only an unclean registration tells the controller.
+    List<LogCloser.Closed> keptAfterDrop() {
+        return droppedAndKept.values().stream().filter(each -> KeptTopics.isLiveOrKept(shard.image(), each.topicId))
+                .map(each -> LogCloser.Closed.unclean(each.name, each.directory.disk().dir())).toList();
     }
 
     private void dispose(Replica replica, boolean isKept) {
-        if (isKept) replica.directory.hasKeptDroppedLog().set(true);
         if (isStopped || opener.isOffline(replica.directory)) return;
         shard.work(replica.directory.disk().dir()).run(null,
                 () -> opener.kept().dispose(replica.directory, replica.name, replica.topicId, isKept),

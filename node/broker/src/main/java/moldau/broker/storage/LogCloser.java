@@ -38,6 +38,10 @@ public final class LogCloser {
     public record Closed(
             TopicPartition name, LogDir directory, long endOffset, long startOffset, long highWatermark,
             boolean clean) {
+        static Closed unclean(TopicPartition name, LogDir directory) {
+            return new Closed(name, directory, 0, 0, 0, false);
+        }
+
         Closed dirty() {
             return new Closed(name, directory, endOffset, startOffset, highWatermark, false);
         }
@@ -54,7 +58,7 @@ public final class LogCloser {
     /// On the shard's loop.
     public void close(Shard shard, AssignedPartitions assigned) {
         assigned.stop(() -> {
-            var ofShard = new ArrayList<Closed>();
+            var ofShard = new ArrayList<>(assigned.keptAfterDrop());
             var flushesOfShard = new TreeMap<LogDir, List<Flush>>();
             for (Partition each : shard.partitions()) {
                 if (!each.isGone()) close(each, ofShard, flushesOfShard);
@@ -140,7 +144,7 @@ public final class LogCloser {
             Flush flush = partition.copy().close();
             if (flush != null) flushes.computeIfAbsent(directory, _ -> new ArrayList<>()).add(flush);
         } catch (DiskFault _) {
-            closed.add(new Closed(partition.name(), directory, 0, 0, 0, false));
+            closed.add(Closed.unclean(partition.name(), directory));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import moldau.broker.protocol.DirectoryClaim;
 import moldau.broker.protocol.Discards;
 import moldau.broker.protocol.IsrChanges;
+import moldau.broker.protocol.KeptReplicas;
 import moldau.broker.protocol.Roles;
 import moldau.replication.isr.Durability;
 import moldau.replication.isr.Following;
@@ -35,7 +36,7 @@ final class BrokerState implements Cloneable {
         LOST_END,
         /// It serves nothing until it is opened again.
         DROPPED,
-        /// It was dropped when its topic was deleted.
+        /// Its topic was deleted before the controller had heard that it was dropped.
         KEPT_AFTER_DROP
     }
 
@@ -149,7 +150,7 @@ final class BrokerState implements Cloneable {
             log = LogSketch.EMPTY;
             flaw = Flaw.NONE;
         } else if (flaw == Flaw.DROPPED) {
-            flaw = Flaw.KEPT_AFTER_DROP;
+            flaw = KeptReplicas.isListedAsLost(view.image, view.kept, 0, id) ? Flaw.NONE : Flaw.KEPT_AFTER_DROP;
         }
     }
 

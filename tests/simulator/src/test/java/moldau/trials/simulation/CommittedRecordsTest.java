@@ -133,6 +133,8 @@ class CommittedRecordsTest extends ReplicasFixture {
         undelete(id);
 
         assertAllServe(all);
+        stop(1);
+        assertTrue(disk(1).exists(Path.ROOT.child(".kafka_cleanshutdown")), "the replica was repaired");
     }
 
     /// The undelete makes a stopped broker eligible, and only an unclean registration takes that back.
