@@ -27,6 +27,7 @@ final class ImageLedger implements Witness {
     private final Map<TopicPartition, Integer> firstEpochs = new HashMap<>();
     private final Assignments assignments;
     private final boolean mayLackEligibleLeaders;
+    private boolean hadEligibleLeaders;
     private ClusterImage last;
 
     ImageLedger(Stage stage, Cluster cluster, ReplicaLedger replicas) {
@@ -65,6 +66,7 @@ final class ImageLedger implements Witness {
     }
 
     private void whole(ClusterImage image) {
+        hadEligibleLeaders |= image.isElrEnabled();
         try {
             image.checkInvariants();
         } catch (AssertionError found) {
@@ -105,8 +107,9 @@ final class ImageLedger implements Witness {
         newest.put(log, partition);
         if (before != null) replicas.excuses().changed(image, log, before, partition);
         replicas.inSync(log, name, partition);
-        // Without eligible leader replicas, a reassignment ends by Apache Kafka's rule.
-        if (before != null && image.isElrEnabled() && !WildTopics.has(name.topic())) {
+        // Once eligible leader replicas are switched off, a reassignment that was waiting ends by Apache Kafka's rule.
+        boolean isSwitchedOff = hadEligibleLeaders && !image.isElrEnabled();
+        if (before != null && !isSwitchedOff && !WildTopics.has(name.topic())) {
             assignments.changed(name, before, partition, id -> isAnew(image, id));
         }
         if (before == null || !partition.hasLeader()) return;
