@@ -27,7 +27,6 @@ final class ImageLedger implements Witness {
     private final Map<TopicPartition, Integer> firstEpochs = new HashMap<>();
     private final Assignments assignments;
     private final boolean mayLackEligibleLeaders;
-    private boolean hadEligibleLeaders;
     private ClusterImage last;
 
     ImageLedger(Stage stage, Cluster cluster, ReplicaLedger replicas) {
@@ -66,7 +65,6 @@ final class ImageLedger implements Witness {
     }
 
     private void whole(ClusterImage image) {
-        hadEligibleLeaders |= image.isElrEnabled();
         try {
             image.checkInvariants();
         } catch (AssertionError found) {
@@ -107,9 +105,8 @@ final class ImageLedger implements Witness {
         newest.put(log, partition);
         if (before != null) replicas.excuses().changed(image, log, before, partition);
         replicas.inSync(log, name, partition);
-        // Once eligible leader replicas are switched off, a reassignment that was waiting ends by Apache Kafka's rule.
-        boolean isSwitchedOff = hadEligibleLeaders && !image.isElrEnabled();
-        if (before != null && !isSwitchedOff && !WildTopics.has(name.topic())) {
+        // Without eligible leader replicas, a reassignment ends by Apache Kafka's rule.
+        if (before != null && image.isElrEnabled() && !WildTopics.has(name.topic())) {
             assignments.changed(name, before, partition, id -> isAnew(image, id));
         }
         if (before == null || !partition.hasLeader()) return;
