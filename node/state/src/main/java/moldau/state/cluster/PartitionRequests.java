@@ -177,17 +177,15 @@ final class PartitionRequests {
         if (partition.directories().get(at).equals(directory)) return Errors.NONE;
         var wanted = PartitionChange.Wanted.unchanged(partition)
                 .withMoved(new PartitionChange.Moved(broker, directory));
-        boolean isOnline = scene.image().broker(broker).isOnline(directory);
-        if (!isOnline && partition.isReassigning()) {
-            // Two changes are both made from this image, so if each ended the reassignment, the last would win.
+        if (!scene.image().broker(broker).isOnline(directory)) {
+            // This takes one record. Two would both be made from this image, so the second could undo the first.
             new Elections(scene, records).withoutReplica(topic, index, broker, wanted);
             return Errors.NONE;
         }
         // What made it eligible lay in the directory that is gone, however cleanly its broker stopped.
-        boolean isMadeAnew = isOnline && !scene.isOnline(partition, broker);
+        boolean isMadeAnew = !scene.isOnline(partition, broker);
         if (isMadeAnew && partition.elr().has(broker)) wanted = wanted.withStoppedUncleanly(Ids.of(broker));
         scene.change(topic, index, wanted, scene.image()::isActive, records);
-        if (!isOnline) new Elections(scene, records).withoutReplica(topic, index, broker);
         return Errors.NONE;
     }
 }
