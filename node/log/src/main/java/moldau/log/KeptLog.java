@@ -7,6 +7,7 @@ import moldau.base.Digits;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
+import moldau.log.OpeningHints.Undelete;
 import moldau.wire.Uuid;
 
 /// The directory of a log whose topic is deleted but can still be undeleted.
@@ -98,12 +99,15 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
         disk.syncDirectory(Path.ROOT);
     }
 
-    /// Gives the directory the name of a log in use again.
+    /// Gives the directory the name of a log in use again, unless somebody has removed it.
     ///
     /// @param name with the whole name of the topic
     /// @return what to open the log with
     public OpeningHints bringBack(Disk disk, TopicPartition name, long nowMs) {
-        OpeningHints hints = noted(disk, nowMs);
+        if (!disk.exists(directory())) return OpeningHints.unclean(nowMs).with(Undelete.WITHOUT_FILES);
+        boolean hasFiles = disk.list(directory()).stream()
+                .anyMatch(each -> SegmentFiles.offset(each.name(), SegmentFiles.LOG) >= 0);
+        OpeningHints hints = noted(disk, nowMs).with(hasFiles ? Undelete.WITH_FILES : Undelete.WITHOUT_FILES);
         // A crash before the next checkpoint must not bring back records that DeleteRecords removed.
         if (hints.startOffset() > Math.max(0, TierStartFile.read(disk, directory()))
                 && !TierStartFile.isIgnored(disk, directory(), hints.startOffset())) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
+import moldau.log.OpeningHints.Undelete;
 
 /// The files that a log has lost, or found corrupt. [Health] deals with corrupt batches. On the log's loop.
 public final class Losses {
@@ -136,8 +137,14 @@ public final class Losses {
     /// Compares the log's end with what the checkpoints say about it.
     public void compareEnd(OpeningHints hints) {
         boolean lacksFlushed = log.endOffset() < hints.recoveryPoint();
-        hasLostEnd = hints.clean() && lacksFlushed;
         formerEnd = log.endOffset() < hints.highWatermark() ? hints.highWatermark() : 0;
+        hasLostEnd = switch (hints.undelete()) {
+            case NO -> hints.clean() && lacksFlushed;
+            // A kept log notes its offsets before it is flushed, so its recovery point can lie far below its end.
+            case WITH_FILES -> lacksFlushed || formerEnd > 0;
+            case WITHOUT_FILES -> true;
+        };
+        if (hints.undelete() == Undelete.WITHOUT_FILES) note("its files were removed while its topic was deleted");
         if (lacksFlushed) note("it ends at offset " + log.endOffset() + ", and ended at " + hints.recoveryPoint());
     }
 

@@ -56,6 +56,7 @@ public final class AssignedPartitions {
     private final TopicTuning.Source tuning;
     private final LogMoves moves;
     private final Component listener;
+    private final DoubtfulLogs doubtful;
     private final DroppedReplicas dropped;
     private final RetentionQueue retention;
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
@@ -136,7 +137,8 @@ public final class AssignedPartitions {
         this.moves = moves;
         this.tuning = tuning;
         this.listener = listener;
-        this.dropped = new DroppedReplicas(nodeId, shard, opener, moves, listener, this::reopen);
+        this.doubtful = new DoubtfulLogs(nodeId);
+        this.dropped = new DroppedReplicas(nodeId, shard, opener, moves, doubtful, listener, this::reopen);
         this.retention = new RetentionQueue(shard, this::later);
         shard.drops(dropped);
         shard.whenAbsent((topicId, index) -> {
@@ -168,9 +170,14 @@ public final class AssignedPartitions {
         return dropped.offline();
     }
 
-    /// As [DroppedReplicas#keptAfterDrop].
-    List<LogCloser.Closed> keptAfterDrop() {
-        return dropped.keptAfterDrop();
+    /// The [DoubtfulLogs] that make a shutdown unclean.
+    List<LogCloser.Closed> doubtfulLogs() {
+        return doubtful.unclean(newestImage());
+    }
+
+    /// The image of the change that is being carried out, or else the one in force.
+    private ClusterImage newestImage() {
+        return busy ? changes.peek().delta().after() : shard.image();
     }
 
     /// Carries out a change, after those that were asked for before. On the shard's loop.
@@ -228,14 +235,14 @@ public final class AssignedPartitions {
     }
 
     private void reopen(TopicPartition name, Uuid topicId) {
-        ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
+        ClusterImage image = newestImage();
         openings.open(List.of(wanted(name, image.topic(topicId), image.partition(topicId, name.partition()), image)),
                 this::arrived);
     }
 
     /// A log is open, or its directory failed. What the image says of it may have changed meanwhile.
     private void arrived(LogOpener.Wanted wanted, LogOpener.Opened opened) {
-        ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
+        ClusterImage image = newestImage();
         if (opened != null && opened.log() != null) adopt(opened, image);
         else notOpened(wanted, opened, image);
         if (!stopped) again(wanted, image);
@@ -268,6 +275,7 @@ public final class AssignedPartitions {
                 opened.log(), of.rules(), shard);
         partition.tune(of, nodeId);
         dropped.opened(wanted.topicId(), name.partition());
+        if (opened.log().losses().hasLostEnd()) doubtful.add(wanted.topicId(), name, partition.directory(), image);
         PartitionImage now = image.partition(wanted.topicId(), name.partition());
         // It never enters the shard, where another topic may have its name by now.
         if (!stopped && !isOurs(now)) {
@@ -276,8 +284,8 @@ public final class AssignedPartitions {
         }
         shard.add(partition);
         if (stopped) return;
-        boolean wasDropped = dropped.wasKeptAfterDrop(wanted.topicId(), name.partition());
-        shard.guard(partition).run(() -> FoundLosses.settle(partition, now, nodeId, wasDropped));
+        boolean isDoubtful = doubtful.remove(wanted.topicId(), name);
+        shard.guard(partition).run(() -> FoundLosses.settle(partition, now, nodeId, isDoubtful));
         take(partition, now, image);
         if (!partition.isGone()) moves.opened(partition);
     }
@@ -328,7 +336,7 @@ public final class AssignedPartitions {
 
     /// Its tier has kept it from leading, and may not any more.
     public void reconsider(Partition partition) {
-        ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
+        ClusterImage image = newestImage();
         PartitionImage now = image.partition(partition.topicId(), partition.name().partition());
         if (!stopped && now != null) assume(partition, now, image);
     }
@@ -428,9 +436,14 @@ public final class AssignedPartitions {
         try {
             // A failed directory may work again after a restart, which then finds the log and keeps it.
             if (isKept && isOffline) partition.log().abandon();
-            else if (isKept) opener.kept().keep(shard, partition);
+            else if (isKept) opener.kept().keep(shard, partition, doubtful.has(partition.topicId(), partition.name()));
             else later(partition.log().delete(partition.topicId()));
         } catch (DiskFault fault) {
+            // Nothing may be left of the log, and an undelete would create an empty one.
+            if (isKept && fault.kind() == DiskFault.Kind.MISSING) {
+                doubtful.add(partition.topicId(), partition.name(), partition.directory(), image);
+                partition.log().abandon();
+            }
             // The next start finds a log that is not this broker's any more.
             shard.broken(partition, fault);
         }

@@ -99,6 +99,11 @@ public record DataDirectory(
         }
     }
 
+    /// Whether a fault is a missing file of that log, and so no fault of the disk.
+    boolean hasLostFile(TopicPartition name, DiskFault fault) {
+        return fault.kind() == DiskFault.Kind.MISSING && isMounted(name);
+    }
+
     /// What the checkpoints say about a log that was gone at the start; null if there was no such log.
     OpeningHints hintsOfVanished(TopicPartition name, long nowMs) {
         boolean wasHere = inventory.recoveryPoints().containsKey(name) || inventory.highWatermarks().containsKey(name);

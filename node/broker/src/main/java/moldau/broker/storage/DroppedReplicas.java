@@ -48,12 +48,11 @@ final class DroppedReplicas implements Shard.Drops {
     private final Shard shard;
     private final LogOpener opener;
     private final LogMoves moves;
+    private final DoubtfulLogs doubtful;
     private final Component listener;
     private final BiConsumer<TopicPartition, Uuid> reopen;
     /// The dropped replicas, including those that serve again, whose failures still count.
     private final Map<Key, Replica> replicas = new LinkedHashMap<>();
-    /// The replicas whose topic was deleted before the controller had heard of their drop. An undelete trusts them.
-    private final Map<Key, Replica> droppedAndKept = new LinkedHashMap<>();
     private boolean isStopped;
 
     private record Key(Uuid topicId, int index) {}
@@ -78,12 +77,13 @@ final class DroppedReplicas implements Shard.Drops {
     }
 
     /// @param reopen begins to open the log of a topic with this id
-    DroppedReplicas(int nodeId, Shard shard, LogOpener opener, LogMoves moves, Component listener,
-            BiConsumer<TopicPartition, Uuid> reopen) {
+    DroppedReplicas(int nodeId, Shard shard, LogOpener opener, LogMoves moves, DoubtfulLogs doubtful,
+            Component listener, BiConsumer<TopicPartition, Uuid> reopen) {
         this.nodeId = nodeId;
         this.shard = shard;
         this.opener = opener;
         this.moves = moves;
+        this.doubtful = doubtful;
         this.listener = listener;
         this.reopen = reopen;
     }
@@ -243,24 +243,10 @@ final class DroppedReplicas implements Shard.Drops {
             old.fence(Errors.UNKNOWN_TOPIC_OR_PARTITION);
             shard.remove(old);
         }
-        droppedAndKept.keySet().removeIf(each -> !KeptTopics.isLiveOrKept(image, each.topicId));
         KeptTopic kept = KeptTopics.get(image, topicId);
-        if (kept != null && !KeptReplicas.isListedAsLost(image, kept, index, nodeId)) {
-            droppedAndKept.put(new Key(topicId, index), replica);
-        }
+        boolean isTrusted = kept != null && !KeptReplicas.isListedAsLost(image, kept, index, nodeId);
+        if (isTrusted) doubtful.add(topicId, replica.name, replica.directory.disk().dir(), image);
         dispose(replica, kept != null);
-    }
-
-    /// Whether a log that has just been opened was dropped when its topic was deleted. Only the first call says so.
-    boolean wasKeptAfterDrop(Uuid topicId, int index) {
-        return !droppedAndKept.isEmpty() && droppedAndKept.remove(new Key(topicId, index)) != null;
-    }
-
-    /// The dropped logs that an undelete could trust. Their directories must get no clean shutdown marker, because
-    /// the next process does not know of the drop, and only an unclean registration tells the controller.
-    List<LogCloser.Closed> keptAfterDrop() {
-        return droppedAndKept.values().stream().filter(each -> KeptTopics.isLiveOrKept(shard.image(), each.topicId))
-                .map(each -> LogCloser.Closed.unclean(each.name, each.directory.disk().dir())).toList();
     }
 
     private void dispose(Replica replica, boolean isKept) {

@@ -14,14 +14,14 @@ final class FoundLosses {
 
     private FoundLosses() {}
 
-    /// @param wasDropped whether the replica has failed in this process without being recovered since
-    static void settle(Partition partition, PartitionImage image, int nodeId, boolean wasDropped) {
+    /// @param isDoubtful whether the log is among the [DoubtfulLogs]
+    static void settle(Partition partition, PartitionImage image, int nodeId, boolean isDoubtful) {
         Losses losses = partition.log().losses();
         for (String each : losses.takeNotes()) LOG.warn("{}: {}", partition, each);
         if (image.replicas().size() == 1) return;
-        if ((losses.hasLostEnd() || wasDropped) && Discards.resignsForLostEnd(image, nodeId)) {
+        if (isDoubtful && Discards.resignsForLostEnd(image, nodeId)) {
             partition.shard().reopen(partition,
-                    wasDropped ? "it had failed when its topic was deleted" : "its newest records are missing");
+                    losses.hasLostEnd() ? "its newest records are missing" : "it failed when its topic was deleted");
         } else if (losses.firstGap() instanceof Gap gap) {
             LOG.warn("{}: offsets {} to {} are missing, and will be fetched from another replica", partition,
                     gap.offset(), losses.resumesAt(gap.offset()) - 1);

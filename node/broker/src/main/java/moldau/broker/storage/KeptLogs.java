@@ -77,7 +77,7 @@ public final class KeptLogs {
         final KeptLog log;
         final DataDirectory directory;
         volatile boolean isFlushing;
-        /// Whether this process had the log open and has flushed all of it.
+        /// Whether this process had the log open, knew of no loss, and has flushed all of it.
         volatile boolean isFlushed;
         /// Whether the log still had the name of a log in use when this process started.
         volatile boolean wasLive;
@@ -125,16 +125,20 @@ public final class KeptLogs {
     }
 
     /// Keeps the log of a partition that has left its shard. On the shard's loop.
-    void keep(Shard shard, Partition partition) {
+    ///
+    /// @param isDoubtful whether it is among the [DoubtfulLogs]
+    void keep(Shard shard, Partition partition, boolean isDoubtful) {
         var entry = new Entry(new KeptLog(partition.topicId(), partition.name()), dirs.find(partition.directory()));
         Disk disk = entry.directory.disk();
         Flush flush = entry.log.takeOpen(disk, partition.log());
         entry.isFlushing = true;
         add(entry);
         shard.work(disk.dir()).run(this, () -> entry.log.flush(disk, flush), shard.loop(), failure -> {
-            entry.isFlushed = failure == null;
+            entry.isFlushed = failure == null && !isDoubtful;
             entry.isFlushing = false;
-            if (failure != null && !LogMoves.isFull(failure)) failures.failed(entry.directory, failure);
+            boolean concernsOnlyTheLog = failure == null || LogMoves.isFull(failure)
+                    || failure instanceof DiskFault fault && entry.directory.hasLostFile(partition.name(), fault);
+            if (!concernsOnlyTheLog) failures.failed(entry.directory, failure);
         });
     }
 
@@ -169,7 +173,11 @@ public final class KeptLogs {
             return;
         }
         Path deleted = LogName.unused(disk, name, LogName.Kind.DELETE, id);
-        if (!directory.renameFound(name, () -> disk.rename(LogName.live(name), deleted))) return;
+        // The replica may have been dropped because its whole directory was gone.
+        Runnable rename = () -> {
+            if (disk.exists(LogName.live(name))) disk.rename(LogName.live(name), deleted);
+        };
+        if (!directory.renameFound(name, rename)) return;
         places.left(directory);
         new Removal(disk, List.of(deleted), 0).run();
     }

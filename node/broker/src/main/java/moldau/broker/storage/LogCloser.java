@@ -58,7 +58,7 @@ public final class LogCloser {
     /// On the shard's loop.
     public void close(Shard shard, AssignedPartitions assigned) {
         assigned.stop(() -> {
-            var ofShard = new ArrayList<>(assigned.keptAfterDrop());
+            var ofShard = new ArrayList<>(assigned.doubtfulLogs());
             var flushesOfShard = new TreeMap<LogDir, List<Flush>>();
             for (Partition each : shard.partitions()) {
                 if (!each.isGone()) close(each, ofShard, flushesOfShard);

@@ -244,7 +244,7 @@ public final class LogOpener {
                 LOG.warn("{} cannot be opened in {}, which is full; retrying later", each.name(), directory);
                 places.hadNoRoom(each, directory);
                 noRoom.add(each);
-            } else if (fault.kind() == DiskFault.Kind.MISSING && directory.isMounted(each.name())) {
+            } else if (directory.hasLostFile(each.name(), fault)) {
                 LOG.warn("{} lost a file while it was opened: {}", each.name(), fault.getMessage());
                 directory.openingFailed(each.name(), shard.clock().wallMs());
                 opened.add(new Opened(each, directory, null));
@@ -299,8 +299,8 @@ public final class LogOpener {
             Log log = openFound(wanted, directory, bench, hints);
             if (identify(log, wanted, directory, hints)) return log;
             setAside(log, wanted, directory);
-            // After a clean shutdown the controller still counts on these records, so the empty log must not lead.
-            if (log.topicId() == null && hints.clean()) {
+            // The controller still counts on these records, so the empty log must not lead.
+            if (log.topicId() == null && hints.isTrusted()) {
                 ofLost = new OpeningHints(true, log.endOffset(), 0, log.highWatermark(), nowMs);
             }
         }

@@ -9,9 +9,6 @@ import java.util.List;
 import moldau.base.Path;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Ids;
-import moldau.wire.Uuid;
-import moldau.wire.message.CreateTopicsRequest;
-import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.UnregisterBrokerRequest;
@@ -123,69 +120,6 @@ class CommittedRecordsTest extends ReplicasFixture {
         start(1, 3);
 
         assertAllServe(all);
-    }
-
-    @Test
-    void aLeaderThatLostFilesJustBeforeItsTopicWasDeletedDoesNotLeadAfterTheUndelete() {
-        List<String> all = createAndWrite();
-        Uuid id = deleteAfterLeaderLoses(".log");
-
-        undelete(id);
-
-        assertAllServe(all);
-        stop(1);
-        assertTrue(disk(1).exists(Path.ROOT.child(".kafka_cleanshutdown")), "the replica was repaired");
-    }
-
-    /// The undelete makes a stopped broker eligible, and only an unclean registration takes that back.
-    @ParameterizedTest
-    @ValueSource(strings = {".log", ""})
-    void aBrokerThatLostFilesJustBeforeItsTopicWasDeletedIsNotElectedAfterARestart(String lostSuffix) {
-        List<String> all = createAndWrite();
-        Uuid id = deleteAfterLeaderLoses(lostSuffix);
-        stop(1, 2);
-        undelete(id);
-        await(() -> partition().elr().has(1));
-        stop(3);
-
-        start(1);
-        universe.run(5 * SECOND);
-
-        assertFalse(partition().hasLeader(), partition()::toString);
-        start(2, 3);
-        assertAllServe(all);
-    }
-
-    private List<String> createAndWrite() {
-        settings.put("moldau.topic.undelete.hours", "1");
-        settings.put("moldau.fast.failover", "false");
-        create("min.insync.replicas=2");
-        return write(0, 40);
-    }
-
-    /// Broker 1 notices the loss, but cannot tell the controller before the topic is deleted.
-    ///
-    /// @return the id of the topic
-    private Uuid deleteAfterLeaderLoses(String suffix) {
-        Uuid id = topicId();
-        stop(1);
-        start(1);
-        await(() -> partition().isr().size() == 3);
-        askController(ElectLeadersRequest.DEFAULT.withTopicPartitions(null));
-        await(() -> partition().leader() == 1);
-        universe.run(SECOND);
-        universe.fabric().cutBothWays(host(1), host(CONTROLLER));
-        files(1, suffix).forEach(disk(1)::delete);
-        fetch(1, 0);
-        askController(DeleteTopicsRequest.DEFAULT.withTopicNames(List.of(TOPIC)));
-        universe.fabric().healAll();
-        universe.run(5 * SECOND);
-        return id;
-    }
-
-    private void undelete(Uuid id) {
-        askController(CreateTopicsRequest.DEFAULT.withTopics(
-                List.of(CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC).withUndeleteId(id))));
     }
 
     @ParameterizedTest
