@@ -220,7 +220,7 @@ public final class MirrorTrial {
     /// Does what the note says about a topic that the failback has reason to refuse.
     private void deleteIfNotContinued(MirrorReport.Note note) {
         for (String topic : List.copyOf(uncopiedOldTopics)) {
-            if (!note.text().startsWith("topic " + topic + " exists here already")) continue;
+            if (!note.text().startsWith("topic " + topic + " exists here already, and has changed too much")) continue;
             saw("a failback refused an old topic that was never copied");
             uncopiedOldTopics.remove(topic);
             west.delete(topic);

@@ -2,6 +2,7 @@ package moldau.trials.twins;
 
 import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -23,8 +24,11 @@ final class HabitWriter {
     private final Producer producer;
     /// With `acks=0`, these are the records that have left the producer.
     private final BitSet acknowledged = new BitSet();
-    /// The partitions in which a record may be stored twice.
     private final BitSet mayRepeat = new BitSet();
+    /// The partition of each record that has no response yet.
+    private final Map<Integer, Integer> unanswered = new HashMap<>();
+    /// The partitions whose only replica is restarting.
+    private final BitSet restarting = new BitSet();
     private long turnMs = TURN_MS;
     private int sent;
     private int failed;
@@ -65,8 +69,11 @@ final class HabitWriter {
 
     private void send(int partition, int bytes) {
         int number = sent++;
+        unanswered.put(number, partition);
+        if (restarting.get(partition)) mayRepeat.set(number);
         byte[] value = ByteBuffer.allocate(bytes).putInt(number).array();
         producer.send(new Event(topic(habit), partition, Event.NOW, null, value, List.of())).whenComplete((_, why) -> {
+            unanswered.remove(number);
             if (why == null) acknowledged.set(number);
             else failed++;
         });
@@ -77,8 +84,15 @@ final class HabitWriter {
     void expectStop(ClusterImage image, int broker) {
         if (habit == Habit.IDEMPOTENT) return;
         for (int i = 0; i < partitions; i++) {
-            if (image.topic(topic(habit)).partition(i).replicas().equals(Ids.of(broker))) mayRepeat.set(i);
+            if (image.topic(topic(habit)).partition(i).replicas().equals(Ids.of(broker))) restarting.set(i);
         }
+        unanswered.forEach((number, partition) -> {
+            if (restarting.get(partition)) mayRepeat.set(number);
+        });
+    }
+
+    void stepEnded() {
+        restarting.clear();
     }
 
     void quiet() {
@@ -95,9 +109,9 @@ final class HabitWriter {
         var stored = new BitSet();
         var twice = new BitSet();
         for (int i = 0; i < partitions; i++) {
-            BitSet repeats = mayRepeat.get(i) ? stored : twice;
-            admin.read(topic(habit), i, number -> (stored.get(number) ? repeats : stored).set(number));
+            admin.read(topic(habit), i, number -> (stored.get(number) ? twice : stored).set(number));
         }
+        twice.andNot(mayRepeat);
         acknowledged.andNot(stored);
         costs.put("lost records of " + topic(habit), acknowledged.cardinality());
         costs.put("failed records of " + topic(habit), failed);

@@ -66,6 +66,7 @@ public final class PlannedTrial {
             int node = 1 + chance.below(story.brokers());
             if (steps.getLast() == Step.RESTART) writers.forEach(each -> each.expectStop(cluster.image(), node));
             take(steps.getLast(), node);
+            writers.forEach(HabitWriter::stepEnded);
             admin.await("all replicas are in sync after " + steps, () -> cluster.replicasOutOfSync() == 0);
             reached.merge("a planned change: " + steps.getLast(), 1, Integer::sum);
         }
