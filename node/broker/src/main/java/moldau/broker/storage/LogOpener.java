@@ -282,7 +282,6 @@ public final class LogOpener {
     /// @return null while its place is taken
     private Log open(Shard shard, Wanted wanted, DataDirectory directory, Workbench bench) {
         long nowMs = shard.clock().wallMs();
-        LogSettings settings = wanted.tuning().log();
         boolean found = directory.claim(wanted.name());
         if (found) {
             if (directory.id().equals(wanted.directory())) strays.setOthersAside(wanted.name(), directory);
@@ -306,9 +305,20 @@ public final class LogOpener {
         }
         if (isOccupied(directory, wanted)) return null;
         directory.noted().forget(wanted.name());
-        Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), settings, nowMs);
-        if (ofLost != null) log.losses().compareEnd(ofLost);
-        return log;
+        return create(wanted, directory, ofLost, nowMs);
+    }
+
+    /// @param ofLost what is known of the log that the new one replaces; null if there was none
+    private static Log create(Wanted wanted, DataDirectory directory, OpeningHints ofLost, long nowMs) {
+        try {
+            Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), wanted.tuning().log(), nowMs);
+            if (ofLost != null) log.losses().compareEnd(ofLost);
+            return log;
+        } catch (DiskFault fault) {
+            // The next attempt has to know of the loss too.
+            if (ofLost != null && fault.kind() == DiskFault.Kind.FULL) directory.revive(wanted.name(), ofLost);
+            throw fault;
+        }
     }
 
     private static Log openFound(Wanted wanted, DataDirectory directory, Workbench bench, OpeningHints hints) {

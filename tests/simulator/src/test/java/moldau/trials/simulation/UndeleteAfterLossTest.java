@@ -13,6 +13,7 @@ import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,7 +30,8 @@ class UndeleteAfterLossTest extends ReplicasFixture {
     void writeAndRestartTheLeader() {
         settings.put("moldau.topic.undelete.hours", "1");
         settings.put("moldau.fast.failover", "false");
-        create("min.insync.replicas=2");
+        // With preallocation, a full disk refuses even an empty log.
+        create("min.insync.replicas=2", "preallocate=true");
         all = write(0, 40);
         id = topicId();
         // After a restart, the broker has no file open from which it could still read.
@@ -56,9 +58,22 @@ class UndeleteAfterLossTest extends ReplicasFixture {
     @EnumSource
     void theFilesAreLostWhileTheTopicIsKept(Loss loss) {
         delete();
-        lose(loss, new KeptLog(id, new TopicPartition(TOPIC, 0)).directory());
+        lose(loss, keptDirectory());
 
         undelete();
+
+        assertAllServe(all);
+    }
+
+    @Test
+    void theDiskIsFullWhenTheRemovedLogIsCreatedAgain() {
+        delete();
+        lose(Loss.DIRECTORY, keptDirectory());
+        disk(1).ills().refusesReserving(true);
+        undelete();
+
+        disk(1).ills().refusesReserving(false);
+        universe.run(5 * SECOND);
 
         assertAllServe(all);
     }
@@ -91,6 +106,10 @@ class UndeleteAfterLossTest extends ReplicasFixture {
         assertFalse(partition().hasLeader(), partition()::toString);
         start(2, 3);
         assertAllServe(all);
+    }
+
+    private Path keptDirectory() {
+        return new KeptLog(id, new TopicPartition(TOPIC, 0)).directory();
     }
 
     private void lose(Loss loss, Path directory) {
