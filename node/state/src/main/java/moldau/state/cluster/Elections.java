@@ -35,7 +35,7 @@ final class Elections {
             PartitionImage partition = topic.partition(index);
             if (!partition.isr().has(broker)) return;
             if (stays.has(topic, index) || !Spares.in(scene, topic, partition, broker)) hasLeftAll[0] = false;
-            else change(topic, index, new Moved(broker, NOBODY, NOBODY));
+            else withoutReplica(topic, index, broker);
         });
         return hasLeftAll[0];
     }
@@ -59,8 +59,11 @@ final class Elections {
     }
 
     /// The broker's replica of one partition is in a directory that is not there.
-    ///
-    /// @param besides another change of the partition, for the same record
+    void withoutReplica(TopicImage topic, int index, int broker) {
+        change(topic, index, new Moved(broker, NOBODY, NOBODY));
+    }
+
+    /// The same, in one record with another change of the partition.
     void withoutReplica(TopicImage topic, int index, int broker, PartitionChange.Wanted besides) {
         change(topic, index, new Moved(broker, NOBODY, NOBODY), besides);
     }

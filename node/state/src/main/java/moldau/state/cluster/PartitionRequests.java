@@ -177,15 +177,22 @@ final class PartitionRequests {
         if (partition.directories().get(at).equals(directory)) return Errors.NONE;
         var wanted = PartitionChange.Wanted.unchanged(partition)
                 .withMoved(new PartitionChange.Moved(broker, directory));
-        if (!scene.image().broker(broker).isOnline(directory)) {
-            // This takes one record. Two would both be made from this image, so the second could undo the first.
-            new Elections(scene, records).withoutReplica(topic, index, broker, wanted);
-            return Errors.NONE;
-        }
+        boolean isOnline = scene.image().broker(broker).isOnline(directory);
         // What made it eligible lay in the directory that is gone, however cleanly its broker stopped.
-        boolean isMadeAnew = !scene.isOnline(partition, broker);
+        boolean isMadeAnew = isOnline && !scene.isOnline(partition, broker);
         if (isMadeAnew && partition.elr().has(broker)) wanted = wanted.withStoppedUncleanly(Ids.of(broker));
-        scene.change(topic, index, wanted, scene.image()::isActive, records);
+        PartitionChangeRecord move = scene.change(topic, index, wanted, scene.image()::isActive, records);
+        if (isOnline) return Errors.NONE;
+        var elections = new Elections(scene, records);
+        // As in Apache Kafka, a second change takes the replica out. It is made from the same image, and so would not
+        // know that the first has ended a reassignment or elected a leader. One change then does both.
+        boolean elects = move.leader() != PartitionRecords.SAME_LEADER && move.leader() != partition.leader();
+        if (move.replicas() != null || elects) {
+            records.removeLast();
+            elections.withoutReplica(topic, index, broker, wanted);
+        } else {
+            elections.withoutReplica(topic, index, broker);
+        }
         return Errors.NONE;
     }
 }

@@ -335,6 +335,25 @@ class BrokerLifeTest {
     }
 
     @Test
+    void aReplicaIsNotElectedByTheReportThatItIsLost() {
+        Uuid fresh = new Uuid(77, 5000);
+        stage.start(1, 2);
+        stage.ask(it -> it.updateFeatures(Requests.eligibleLeaders(false), (short) 0));
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        stage.heartbeat(stage.beat(2).withWantFence(true));
+        stage.pass(60_000);
+        stage.register(Stage.registration(1, 2).withLogDirs(List.of(fresh)));
+        stage.heartbeat(stage.beat(1));
+        stage.ask(it -> it.assignReplicasToDirs(Requests.assign(stage.image(), 1, fresh, "a", 0)));
+        assertFalse(stage.partition("a", 0).hasLeader());
+
+        stage.ask(it -> it.assignReplicasToDirs(Requests.assign(stage.image(), 1, Directories.LOST, "a", 0)));
+
+        assertEquals(Directories.LOST, stage.partition("a", 0).directory(1));
+        assertFalse(stage.partition("a", 0).hasLeader());
+    }
+
+    @Test
     void aReplicaOnANewDiskIsInSyncOnlyOnceItCouldBeElected() {
         Uuid fresh = new Uuid(77, 5000);
         stage.start(1, 2);
