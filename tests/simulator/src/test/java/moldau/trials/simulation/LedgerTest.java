@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.TreeMap;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
+import moldau.state.cluster.Directories;
 import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Uuid;
@@ -200,6 +202,17 @@ class LedgerTest {
     void whatABrokerLostNoReassignmentTook() {
         assignments.changed(P, partition(7, Ids.of(1, 2, 3, 4), Ids.of(1, 4)),
                 partition(8, Ids.of(2, 3, 4), Ids.of(4)), id -> id == 1);
+
+        assertFalse(verdict.isBroken());
+    }
+
+    /// A lost replica stays eligible until it returns, and that report can end the reassignment.
+    @Test
+    void norDidOneTakeAReplicaThatWasReportedAsLost() {
+        var before = new PartitionImage(Ids.of(1, 2, 3, 4), List.of(Directories.LOST, Uuid.ZERO, Uuid.ZERO, Uuid.ZERO),
+                Ids.of(4), Ids.of(1), Ids.of(4), Ids.of(1), Ids.NONE, 4, PartitionImage.RECOVERED, 1, 7);
+
+        assignments.changed(P, before, partition(8, Ids.of(2, 3, 4), Ids.of(4)), _ -> false);
 
         assertFalse(verdict.isBroken());
     }
