@@ -112,7 +112,12 @@ for patch in "${patches[@]}"; do
     echo "STALE $name: the patch does not fit any more"; touch "$work/lived"
   fi
 done
-run_java -cp "$TRIALS:$LIB/s3/*:$LIB/adapter/*" moldau.trials.command.MutantCompiler "${dirs[@]}" || exit 1
+# A library's optional dependencies, such as RocksDB, are only on the class path of the tests.
+libraries=$TRIALS:$LIB/s3/*:$LIB/adapter/*
+for module in "${modules[@]}"; do
+  [ ! -e "$module/target/test.classpath" ] || libraries+=:$(< "$module/target/test.classpath")
+done
+run_java -cp "$libraries" moldau.trials.command.MutantCompiler "${dirs[@]}" || exit 1
 
 by_seeds=() by_test=()
 for dir in "${dirs[@]}"; do

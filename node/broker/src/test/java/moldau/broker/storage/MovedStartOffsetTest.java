@@ -56,6 +56,28 @@ class MovedStartOffsetTest extends MovingReplica {
         }
     }
 
+    /// A disk that stays full also refuses the copy's flush, which alone would hold the move back. Here only the
+    /// checkpoint may be refused.
+    @Test
+    void aMoveStoresTheStartOffsetAgainIfItsTargetWasFullForAMoment() {
+        boolean isAfterMove = false;
+        for (int untilFull = 0; !isAfterMove; untilFull++) {
+            var run = new MovedStartOffsetTest();
+            Life life = run.moving(0, Tiering.OFF);
+            run.step(untilFull);
+            isAfterMove = life.partition().directory().equals(B);
+            SimDisk target = run.host.disk(B);
+            target.ills().sizeBytes(target.totalBytes() - target.usableBytes());
+            run.step(1);
+            target.ills().emptied();
+
+            String where = "the disk is full for the event after " + untilFull + " others";
+            assertTrue(run.universe.runUntil(() -> life.partition().directory().equals(B), PATIENCE_NANOS), where);
+            assertEquals(FIRST_START, life.dirs.find(B).noted().storedStart(NAME), where);
+            assertEquals(FIRST_START, run.startAfterPowerCut(), where);
+        }
+    }
+
     /// Records are deleted before the move, and again after each of its events in turn.
     private static void everywhere(Tiering tiering) {
         for (int seed = 0; seed < SEEDS; seed++) {
