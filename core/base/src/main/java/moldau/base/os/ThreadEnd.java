@@ -1,5 +1,7 @@
 package moldau.base.os;
 
+import java.util.concurrent.TimeUnit;
+
 /// Joins a thread without pinning the caller. Before Java 24, a virtual thread keeps its carrier in [Thread#join].
 public final class ThreadEnd {
 
@@ -14,5 +16,16 @@ public final class ThreadEnd {
         } else {
             thread.join();
         }
+    }
+
+    /// @return false if the thread is still alive after `nanos`
+    public static boolean await(Thread thread, long nanos) throws InterruptedException {
+        if (JOIN_PINS && Thread.currentThread().isVirtual()) {
+            long beganNanos = System.nanoTime();
+            while (thread.isAlive() && System.nanoTime() - beganNanos < nanos) Thread.sleep(1);
+        } else {
+            TimeUnit.NANOSECONDS.timedJoin(thread, nanos);
+        }
+        return !thread.isAlive();
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -27,6 +26,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.Translation;
+import moldau.client.engine.ClientThreads;
 import moldau.client.engine.ClosingStep;
 import moldau.client.engine.admin.BulkCall;
 import moldau.client.engine.admin.NotReady;
@@ -52,7 +52,7 @@ final class CallRunner {
     private final int threadsMax;
     private final CallTimer timer;
     private final CallOrder order;
-    private final ThreadFactory threads = Thread.ofPlatform().name("admin-call").daemon().factory();
+    private final ClientThreads threads = new ClientThreads("admin-call");
     /// The pool has no limit, because the program's callbacks run on it and may block. Its threads are not virtual,
     /// because the program can hold all carriers while it waits for a call, as in a static initializer.
     private final ThreadPoolExecutor pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_THREAD_SECONDS,
@@ -383,7 +383,7 @@ final class CallRunner {
             if (await(timeout) || isFirst) release.run(() -> cut(last));
         };
         // A future's callback may close the client. It runs on its call's thread, which cannot wait for itself.
-        if (inCallback.contains(Thread.currentThread())) threads.newThread(finish).start();
+        if (inCallback.contains(Thread.currentThread())) Thread.ofPlatform().name("admin-close").daemon().start(finish);
         else if (!release.isCurrent()) finish.run();
     }
 
@@ -395,6 +395,7 @@ final class CallRunner {
         timer.close();
         pool.shutdown();
         last.run();
+        threads.awaitEndExcept(inCallback);
     }
 
     /// @return false if the thread is interrupted

@@ -4,6 +4,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import moldau.client.engine.ClientThreads;
 
 /// Times the calls of one [Admin]. Any thread may use it.
 interface CallTimer {
@@ -18,8 +19,9 @@ interface CallTimer {
     final class OnOwnThread implements CallTimer {
         private static final long IDLE_THREAD_SECONDS = 10;
 
-        private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1,
-                Thread.ofPlatform().name("admin-timer").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+        private final ClientThreads threads = new ClientThreads("admin-timer");
+        private final ScheduledThreadPoolExecutor thread =
+                new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
 
         OnOwnThread() {
             thread.setRemoveOnCancelPolicy(true);
@@ -36,6 +38,7 @@ interface CallTimer {
         @Override
         public void close() {
             thread.shutdown();
+            threads.awaitEnd();
         }
     }
 }

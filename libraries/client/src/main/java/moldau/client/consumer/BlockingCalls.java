@@ -14,6 +14,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.Translation;
 import moldau.client.common.errors.WakeupException;
+import moldau.client.engine.ClientThreads;
 import moldau.client.engine.group.CoordinatorFinder;
 
 /// Makes a consumer's blocking calls end on a timeout, a `wakeup()` or an interrupt.
@@ -22,6 +23,7 @@ final class BlockingCalls {
     private static final Duration FOREVER = Duration.ofDays(36_500);
     private static final long AGAIN_MS = 100;
 
+    private final ClientThreads threads = new ClientThreads("consumer-lookup");
     private volatile boolean isWoken;
     private volatile boolean isDeaf;
     /// Null unless [#ask] waits. A permit only makes it look, so that one wakeup cannot end two calls.
@@ -66,8 +68,7 @@ final class BlockingCalls {
         long timeoutMs = limited(timeout).toMillis();
         var answer = new CompletableFuture<A>();
         var lastFailure = new AtomicReference<RuntimeException>();
-        Thread asker = Thread.ofPlatform().name("consumer-lookup").daemon()
-                .unstarted(() -> insist(question, answer, lastFailure));
+        Thread asker = threads.newThread(() -> insist(question, answer, lastFailure));
         var permits = new Semaphore(0);
         answer.whenComplete((_, _) -> permits.release());
         news = permits;
@@ -92,6 +93,11 @@ final class BlockingCalls {
             answer.cancel(false);
             asker.interrupt();
         }
+    }
+
+    /// Waits for the threads of earlier calls of [#ask], which end a moment after their call.
+    void awaitThreads() {
+        threads.awaitEnd();
     }
 
     private static <A> void insist(

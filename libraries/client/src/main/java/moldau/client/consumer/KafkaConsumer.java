@@ -562,6 +562,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             try {
                 engine.close(limited, option.groupMembershipOperation());
             } finally {
+                patience.awaitThreads();
                 guard.close();
                 plugins.close();
             }

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
@@ -142,6 +143,21 @@ class CallRunnerTest {
         gate.complete(null);
         runner.close(Duration.ofMinutes(1), () -> { });
         assertEquals(Set.of(0, 1, 2), begun);
+    }
+
+    @Test
+    void noThreadOutlivesClosing() throws Exception {
+        for (int round = 0; round < 100; round++) {
+            Set<Thread> threads = ConcurrentHashMap.newKeySet();
+            var timer = new CallTimer.OnOwnThread();
+            var closed = new CallRunner(links, 0, THREADS, timer);
+            timer.after(0, TimeUnit.SECONDS, () -> threads.add(Thread.currentThread())).get();
+            apart(closed, new ListOffsetsOptions(), KEYS, _ -> threads.add(Thread.currentThread()));
+
+            closed.close(Duration.ofMinutes(1), () -> { });
+
+            assertEquals(List.of(), threads.stream().filter(Thread::isAlive).toList());
+        }
     }
 
     /// Runs a call with one part for each key.

@@ -1,0 +1,55 @@
+package moldau.client.engine;
+
+import java.util.Collections;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import moldau.base.os.ThreadEnd;
+
+/// Makes daemon threads for a client, and lets its `close()` wait for their end. Containers and tests look for threads
+/// that a closed client has left.
+public final class ClientThreads implements ThreadFactory {
+    /// A thread may be stuck in a plug-in, which must not keep the client from closing.
+    private static final long END_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    private final ThreadFactory factory;
+    private final Set<Thread> made = Collections.newSetFromMap(new WeakHashMap<>());
+
+    public ClientThreads(String name) {
+        this.factory = Thread.ofPlatform().name(name).daemon().factory();
+    }
+
+    @Override
+    public synchronized Thread newThread(Runnable work) {
+        Thread thread = factory.newThread(work);
+        made.add(thread);
+        return thread;
+    }
+
+    /// Waits up to a second for all threads, which the caller has told to end. An interrupt ends the wait.
+    public void awaitEnd() {
+        awaitEndExcept(Set.of());
+    }
+
+    /// As [#awaitEnd], but not for the threads in `busy`.
+    public void awaitEndExcept(Set<Thread> busy) {
+        long deadlineNanos = System.nanoTime() + END_NANOS_MAX;
+        try {
+            // A thread may start another one before it ends.
+            for (Thread next = anyAlive(busy); next != null; next = anyAlive(busy)) {
+                if (!ThreadEnd.await(next, deadlineNanos - System.nanoTime())) return;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// @return null if there is none
+    private synchronized Thread anyAlive(Set<Thread> except) {
+        for (Thread each : made) {
+            if (each.isAlive() && each != Thread.currentThread() && !except.contains(each)) return each;
+        }
+        return null;
+    }
+}
