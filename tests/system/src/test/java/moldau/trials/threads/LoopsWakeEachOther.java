@@ -20,9 +20,9 @@ import moldau.trials.threads.Together.Part;
 /// A consumer and a share consumer wait for records that other event loops of the node append. No fetch sleeps through
 /// a record, and each record has its own bytes, although its buffer has passed between loops.
 public final class LoopsWakeEachOther implements Runnable {
-    private static final int ROUNDS = 25;
+    private static final int ROUNDS = 12;
     private static final int PARTITIONS = 6;
-    private static final int RECORDS = 4;
+    private static final int RECORDS = 8;
     private static final String LONG_POLL = "fetch.max.wait.ms=20000";
     private static final Duration POLL = Duration.ofSeconds(20);
 
@@ -30,7 +30,7 @@ public final class LoopsWakeEachOther implements Runnable {
     public void run() {
         try (var node = new ExploredNode(3, PARTITIONS)) {
             var producerWorld = new ExploredWorld(node.network);
-            Producer producer = Producer.open(producerWorld, ExploredNode.settings("linger.ms=0"));
+            Producer producer = Producer.open(producerWorld, ExploredNode.settings("linger.ms=0", "batch.size=1"));
             Consumer consumer = Consumer.open(node.clients, ExploredNode.settings(LONG_POLL));
             consumer.assign(IntStream.range(0, PARTITIONS).mapToObj(i -> new TopicPartition("t", i)).toList());
             consumer.assignment().forEach(each -> consumer.seek(each, 0));
@@ -38,25 +38,38 @@ public final class LoopsWakeEachOther implements Runnable {
                     (_, _, at, _) -> at.record().valueBytes(), () -> { });
             worker.subscribe(List.of(ExploredNode.TOPIC));
             worker.poll(Duration.ofSeconds(2));
+            Supplier<List<byte[]>> polled = () -> values(consumer.poll(POLL));
+            Supplier<List<byte[]>> shared = () -> {
+                worker.acceptRest();
+                return worker.poll(POLL).values().stream().flatMap(List::stream).toList();
+            };
             for (int i = 0; i < ROUNDS; i++) {
-                int first = i * RECORDS;
-                Together.run(() -> write(producer, first), read(first, () -> values(consumer.poll(POLL))),
-                        read(first, () -> {
-                            worker.acceptRest();
-                            return worker.poll(POLL).values().stream().flatMap(List::stream).toList();
-                        }));
+                int first = 2 * i * RECORDS;
+                Together.run(() -> relay(producer, first, polled), read(first, RECORDS, shared));
+                int next = first + RECORDS;
+                Together.run(() -> burst(producer, next), read(next, RECORDS, polled), read(next, RECORDS, shared));
             }
             producerWorld.close();
         }
     }
 
-    /// Some records follow each other closely, and others come while the fetches for the earlier ones are under way.
-    private static void write(Producer producer, int first) {
+    /// Each record is sent as soon as the one before has been read. So it meets the next fetch on its way, and no later
+    /// record wakes a fetch that has missed it.
+    private static void relay(Producer producer, int first, Supplier<List<byte[]>> poll) throws Exception {
         for (int number = first; number < first + RECORDS; number++) {
-            int partition = number * 7 / 5 % PARTITIONS;
-            var sent = producer.send(new Event(ExploredNode.TOPIC, partition, 1, null, value(number), List.of()));
-            if (number % 3 == 0) sent.join();
+            send(producer, number % PARTITIONS, number);
+            read(number, 1, poll).run();
         }
+    }
+
+    /// The requests follow each other closely, so that one needs a buffer while another loop still has the one before.
+    private static void burst(Producer producer, int first) {
+        int partition = first / RECORDS / 2 % PARTITIONS;
+        for (int number = first; number < first + RECORDS; number++) send(producer, partition, number);
+    }
+
+    private static void send(Producer producer, int partition, int number) {
+        producer.send(new Event(ExploredNode.TOPIC, partition, 1, null, value(number), List.of()));
     }
 
     /// Small requests are copied for the other loop, and large ones share their buffer with it.
@@ -70,10 +83,10 @@ public final class LoopsWakeEachOther implements Runnable {
         return records.stream().map(Received::value).toList();
     }
 
-    private static Part read(int first, Supplier<List<byte[]>> poll) {
+    private static Part read(int first, int count, Supplier<List<byte[]>> poll) {
         return () -> {
             List<byte[]> found = new ArrayList<>();
-            while (found.size() < RECORDS) found.addAll(poll.get());
+            while (found.size() < count) found.addAll(poll.get());
             found.sort(Arrays::compareUnsigned);
             for (int i = 0; i < found.size(); i++) assertArrayEquals(value(first + i), found.get(i));
         };

@@ -74,7 +74,7 @@ class ThreadOrdersTest {
 
     @Test
     void eventLoops() throws Exception {
-        explore(new Scenario(BuffersChangeHands.class, 100), new Scenario(LoopsWakeEachOther.class, 1));
+        explore(new Scenario(BuffersChangeHands.class, 100), new Scenario(LoopsWakeEachOther.class, 5));
     }
 
     @Test
