@@ -395,7 +395,8 @@ final class CallRunner {
         timer.close();
         pool.shutdown();
         last.run();
-        threads.awaitEndExcept(inCallback);
+        // Otherwise a callback has had its time already, and its thread stays in any case.
+        if (underWay.isEmpty()) threads.awaitEnd();
     }
 
     /// @return false if the thread is interrupted

@@ -68,12 +68,13 @@ final class BlockingCalls {
         long timeoutMs = limited(timeout).toMillis();
         var answer = new CompletableFuture<A>();
         var lastFailure = new AtomicReference<RuntimeException>();
-        Thread asker = threads.newThread(() -> insist(question, answer, lastFailure));
         var permits = new Semaphore(0);
         answer.whenComplete((_, _) -> permits.release());
         news = permits;
+        Thread asker = null;
         try {
             check();
+            asker = threads.newThread(() -> insist(question, answer, lastFailure));
             asker.start();
             long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
             while (permits.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS) && !answer.isDone()) {
@@ -91,7 +92,7 @@ final class BlockingCalls {
         } finally {
             news = null;
             answer.cancel(false);
-            asker.interrupt();
+            if (asker != null) asker.interrupt();
         }
     }
 

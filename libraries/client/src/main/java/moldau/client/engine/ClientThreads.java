@@ -1,8 +1,7 @@
 package moldau.client.engine;
 
-import java.util.Collections;
-import java.util.Set;
-import java.util.WeakHashMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import moldau.base.os.ThreadEnd;
@@ -14,7 +13,8 @@ public final class ClientThreads implements ThreadFactory {
     private static final long END_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private final ThreadFactory factory;
-    private final Set<Thread> made = Collections.newSetFromMap(new WeakHashMap<>());
+    /// The oldest comes first. So a thread is looked at only after the one that may still start it has ended.
+    private final List<Thread> made = new ArrayList<>();
 
     public ClientThreads(String name) {
         this.factory = Thread.ofPlatform().name(name).daemon().factory();
@@ -22,6 +22,7 @@ public final class ClientThreads implements ThreadFactory {
 
     @Override
     public synchronized Thread newThread(Runnable work) {
+        made.removeIf(each -> each.getState() == Thread.State.TERMINATED);
         Thread thread = factory.newThread(work);
         made.add(thread);
         return thread;
@@ -29,15 +30,10 @@ public final class ClientThreads implements ThreadFactory {
 
     /// Waits up to a second for all threads, which the caller has told to end. An interrupt ends the wait.
     public void awaitEnd() {
-        awaitEndExcept(Set.of());
-    }
-
-    /// As [#awaitEnd], but not for the threads in `busy`.
-    public void awaitEndExcept(Set<Thread> busy) {
         long deadlineNanos = System.nanoTime() + END_NANOS_MAX;
         try {
             // A thread may start another one before it ends.
-            for (Thread next = anyAlive(busy); next != null; next = anyAlive(busy)) {
+            for (Thread next = oldestAlive(); next != null; next = oldestAlive()) {
                 if (!ThreadEnd.await(next, deadlineNanos - System.nanoTime())) return;
             }
         } catch (InterruptedException _) {
@@ -46,9 +42,9 @@ public final class ClientThreads implements ThreadFactory {
     }
 
     /// @return null if there is none
-    private synchronized Thread anyAlive(Set<Thread> except) {
+    private synchronized Thread oldestAlive() {
         for (Thread each : made) {
-            if (each.isAlive() && each != Thread.currentThread() && !except.contains(each)) return each;
+            if (each.isAlive() && each != Thread.currentThread()) return each;
         }
         return null;
     }

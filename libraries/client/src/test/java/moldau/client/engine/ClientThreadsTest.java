@@ -19,16 +19,17 @@ class ClientThreadsTest {
     @Test
     void aThreadThatAnotherStartsAsItEndsIsAwaitedToo() {
         Thread closer = Thread.currentThread();
-        Thread second = threads.newThread(() -> awaitWaiting(closer));
+        var second = new CompletableFuture<Thread>();
         Thread first = threads.newThread(() -> {
             awaitWaiting(closer);
-            second.start();
+            second.complete(threads.newThread(() -> awaitWaiting(closer)));
+            second.join().start();
         });
         first.start();
 
         threads.awaitEnd();
 
-        assertFalse(first.isAlive() || second.isAlive());
+        assertFalse(first.isAlive() || second.join().isAlive());
     }
 
     @Test
