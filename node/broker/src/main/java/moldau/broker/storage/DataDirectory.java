@@ -59,7 +59,11 @@ public record DataDirectory(
     ///
     /// @return false if it is being opened
     boolean setAside(TopicPartition name) {
-        if (!renameFound(name, () -> LogName.setAside(disk, name))) return false;
+        Runnable rename = () -> {
+            // A log whose directory has been removed has made way already, and is no fault of the disk.
+            if (disk.exists(LogName.live(name)) || !isMounted(name)) LogName.setAside(disk, name);
+        };
+        if (!renameFound(name, rename)) return false;
         disk.syncDirectory(Path.ROOT);
         return true;
     }

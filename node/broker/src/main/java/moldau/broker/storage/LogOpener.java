@@ -304,13 +304,13 @@ public final class LogOpener {
             }
         }
         if (isOccupied(directory, wanted)) return null;
-        directory.noted().forget(wanted.name());
         return create(wanted, directory, ofLost, nowMs);
     }
 
     /// @param ofLost what is known of the log that the new one replaces; null if there was none
     private static Log create(Wanted wanted, DataDirectory directory, OpeningHints ofLost, long nowMs) {
         try {
+            directory.noted().forget(wanted.name());
             Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), wanted.tuning().log(), nowMs);
             if (ofLost != null) log.losses().compareEnd(ofLost);
             return log;

@@ -34,6 +34,8 @@ import moldau.log.Logs;
 import moldau.log.Losses;
 import moldau.log.OpeningHints;
 import moldau.log.Origin;
+import moldau.log.Removal;
+import moldau.log.SmallFile;
 import moldau.log.TopicPartition;
 import moldau.log.Workbench;
 import moldau.state.cluster.ClusterImage;
@@ -52,6 +54,7 @@ class LogOpenerTest {
     private static final LogDir A = new LogDir("/a");
     private static final LogDir B = new LogDir("/b");
     private static final List<LogDir> DIRS = List.of(A, B);
+    private static final Path META_PROPERTIES = new Path("meta.properties");
     private static final long SECOND = 1_000_000_000L;
     private static final long PATIENCE_NANOS = 60 * SECOND;
 
@@ -302,6 +305,32 @@ class LogOpenerTest {
         Losses losses = new Start().open(TOPIC, A).log().losses();
         losses.leads();
         assertEquals(50, losses.takeLost().getFirst().endOffset());
+    }
+
+    @Test
+    void aVanishedLogIsReportedAsLostAlthoughAFullDiskHasDelayedItsReplacement() {
+        new Logs(disk(A)).write(Logs.Checkpoint.HIGH_WATERMARK, Map.of(NAME, 50L));
+        SmallFile.replace(disk(A), META_PROPERTIES, "version=1");
+        var start = new Start(List.of(A));
+        host.disk(A).ills().sizeBytes(0);
+        universe.after(5 * SECOND, () -> host.disk(A).ills().heal());
+
+        Losses losses = start.open(TOPIC, A).log().losses();
+
+        losses.leads();
+        assertEquals(50, losses.takeLost().getFirst().endOffset());
+    }
+
+    @Test
+    void anUndeleteTakesThePlaceOfALogWhoseDirectoryIsGone() {
+        leave(A, TOPIC);
+        new KeptLog(TOPIC, NAME).takeFound(disk(A), LogName.live(NAME), OpeningHints.unclean(0));
+        SmallFile.replace(disk(A), META_PROPERTIES, "version=1");
+        leave(A, OTHER);
+        var start = new Start(List.of(A));
+        new Removal(disk(A), List.of(LogName.live(NAME)), 0).run();
+
+        assertEquals(1, start.open(TOPIC, A).log().endOffset());
     }
 
     /// Shape changing, seed 0xc3e5: the broker had started without the disk of its log, made an empty one on
