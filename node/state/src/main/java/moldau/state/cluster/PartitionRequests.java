@@ -185,7 +185,7 @@ final class PartitionRequests {
         if (isOnline) return Errors.NONE;
         var elections = new Elections(scene, records);
         // As in Apache Kafka, a second change takes the replica out. It is made from the same image, and so would not
-        // know that the first has ended a reassignment or elected a leader. One change then does both.
+        // know that the first has removed replicas or elected a leader. One change then does both.
         boolean elects = move.leader() != PartitionRecords.SAME_LEADER && move.leader() != partition.leader();
         if (move.replicas() != null || elects) {
             records.removeLast();
