@@ -44,7 +44,7 @@ final class CompactedRot {
                 machine, new TopicPartition(held.name().topic(), held.name().partition()), held.topicId());
         Rot rot = machine.look(() -> draw(replica, held.log().cleanEnd(), chance));
         if (rot == null || damaged.contains(replica) || !budget.mayRot(machine)) return false;
-        rot.happen();
+        rot.happen(stage.universe().nowNanos());
         stage.says(rot.toString());
         damaged.add(replica);
         rotten = replica;

@@ -79,7 +79,7 @@ final class DiskHarm {
             case ROT -> {
                 Rot rot = Rot.draw(machine, stage, new Chance(stage.plan().seed(), "rot", fault.number()));
                 if (rot == null || !budget.mayRot(machine)) return false;
-                rot.happen();
+                rot.happen(stage.universe().nowNanos());
                 stage.says(rot.toString());
                 rots.add(rot);
                 whenMended(rot, machine);
@@ -102,7 +102,7 @@ final class DiskHarm {
 
     private void whenMended(Rot rot, Machine machine) {
         aftermath.later(LOOK_NANOS, () -> {
-            if (rot.isThere()) {
+            if (rot.isThere(stage.universe().nowNanos())) {
                 whenMended(rot, machine);
                 return;
             }
@@ -114,7 +114,7 @@ final class DiskHarm {
 
     /// What is rotten still; empty if nothing is.
     String whatIsRotten() {
-        for (Rot each : rots) if (each.isThere()) return each.toString();
+        for (Rot each : rots) if (each.isThere(stage.universe().nowNanos())) return each.toString();
         return "";
     }
 

@@ -26,6 +26,8 @@ final class Rot {
     private static final int EPOCH_END = 16;
     private static final int BEFORE_LENGTH = 12;
     private static final int LAST_DELTA_END = 27;
+    /// Linux's `vm.dirty_expire_centisecs`.
+    private static final long WRITEBACK_NANOS = 30_000_000_000L;
 
     private final Machine machine;
     private final SimDisk disk;
@@ -33,6 +35,9 @@ final class Rot {
     private final int position;
     private final byte[] written;
     private final byte[] spoilt;
+    /// When the page cache last had the rot, and [Machine#lives] at that time.
+    private long cachedNanos;
+    private int cachedLives;
 
     private Rot(Machine machine, SimDisk disk, Path path, int position, byte[] bytes, byte[] spoilt) {
         this.machine = machine;
@@ -126,7 +131,8 @@ final class Rot {
         }
     }
 
-    void happen() {
+    void happen(long nowNanos) {
+        noteCached(nowNanos);
         machine.look(() -> {
             disk.spoil(path, position, spoilt);
             return null;
@@ -134,12 +140,30 @@ final class Rot {
     }
 
     /// False once it is mended, on the platter too, or what it was in is gone.
-    boolean isThere() {
+    boolean isThere(long nowNanos) {
         return machine.look(() -> {
             if (!machine.disks().contains(disk) || !disk.exists(path)) return false;
             byte[] now = read(disk, path, position, spoilt.length);
-            return Arrays.equals(now, spoilt) || Arrays.equals(now, written) && isOnPlatter();
+            if (Arrays.equals(now, spoilt)) {
+                noteCached(nowNanos);
+                return true;
+            }
+            if (!Arrays.equals(now, written)) return false;
+            writeBackIfDue(nowNanos);
+            return isOnPlatter();
         });
+    }
+
+    private void noteCached(long nowNanos) {
+        cachedNanos = nowNanos;
+        cachedLives = machine.lives();
+    }
+
+    /// The kernel writes back a repair that a killed process could not sync any more. A process that lives on gets no
+    /// such help, so that a missing sync is still noticed.
+    private void writeBackIfDue(long nowNanos) {
+        boolean isDue = machine.lives() > cachedLives && nowNanos - cachedNanos >= WRITEBACK_NANOS;
+        if (isDue) disk.spoil(path, position, written);
     }
 
     private boolean isOnPlatter() {
