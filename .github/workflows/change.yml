@@ -22,7 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The data of earlier releases is made from their commits.
+          # The choice of tests compares the change with its base.
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup

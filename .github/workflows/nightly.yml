@@ -28,7 +28,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          # The data of earlier releases is made from their commits.
+          # The soak builds the previous release from its commit.
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup

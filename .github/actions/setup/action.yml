@@ -17,8 +17,3 @@ runs:
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none
-    - name: Keep the data of earlier releases
-      uses: actions/cache@v4
-      with:
-        path: ~/.cache/moldau/releases/*/data-*
-        key: releases-${{ hashFiles('tests/compatibility/releases/**') }}

@@ -107,7 +107,7 @@ class ChoiceTest {
     void aChangeOfTheBrokerLeavesOutWhatItCannotBreak() {
         Choice choice = after("node/broker/src/main/java/moldau/broker/fetch/Unheard.java");
 
-        assertEquals(Set.of(Part.LINT, Part.VERIFY, Part.LONG, Part.SEEDS, Part.PROMISES, Part.MIXED),
+        assertEquals(Set.of(Part.LINT, Part.VERIFY, Part.LONG, Part.SEEDS, Part.STORED_DATA, Part.MIXED),
                 choice.parts().keySet());
         assertTrue(names(choice.shortTests()).containsAll(List.of("MainFeaturesTest", "HelpTest", "ApacheSuiteTest")));
         assertFalse(names(choice.shortTests()).contains("LogTest"));

@@ -15,9 +15,8 @@ enum Part {
     LONG("^(core|node|libraries/(client|embedded)|bin|config)/", "^moldau$", "^tools/cli/.*/cli/(server|kafka)/"),
     /// These are due with the simulator's module, whose POM says what that stands on.
     SEEDS(),
-    PROMISES("^(core|node|libraries|services|tools|bin|tests/compatibility)/"),
-    LINKING("^(core|libraries|node/server|services/registry|tests/compatibility)/"),
-    ANSWERS("^(core|libraries/client|node/server|services|tools|bin|tests/compatibility)/"),
+    STORED_DATA("^(core|node|libraries|services|tools|bin|tests/compatibility)/"),
+    PUBLIC_API("^(core|libraries|node/server|services|tools|bin|tests/compatibility)/"),
     JAVA_17("^(core|libraries|tests/apache)/"),
     PACKAGES("/pom\\.xml$", "^moldau$", "^(bin|config|examples)/", "^\\.ci/(tour|walk)$", "^dist/(?!helm/)",
             "/server/NodeOptions", "^tests/compatibility/release", "^docs/get-started/install\\.md$"),
