@@ -16,6 +16,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.SerializableString;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -164,7 +165,8 @@ public final class PlainJson {
         throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
     }
 
-    /// Returns compact JSON. Numbers of any class are accepted; NaN and the infinities become strings.
+    /// Returns compact JSON. Numbers of any class are accepted; NaN and the infinities become strings. A
+    /// [SerializableString] is taken as JSON that is written already.
     public static String write(Object value) {
         return write(STRICT, value);
     }
@@ -215,6 +217,7 @@ public final class PlainJson {
                 for (Object each : list) write(json, each);
                 json.writeEndArray();
             }
+            case SerializableString written -> json.writeRawValue(written);
             case Boolean flag -> json.writeBoolean(flag);
             case BigDecimal number -> json.writeNumber(number);
             case BigInteger number -> json.writeNumber(number);

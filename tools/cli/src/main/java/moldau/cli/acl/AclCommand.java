@@ -14,7 +14,7 @@ import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -66,11 +66,11 @@ public final class AclCommand {
                 String type = Rules.word(ResourceType.of(each.resourceType()));
                 table.row(each.principal(), (denies ? "not " : "") + operation, type, Rules.name(each), each.host());
                 if (!given.has("-o")) continue;
-                terminal.out().println(new Json().begin().put("principal", each.principal())
-                        .put("permission", denies ? "deny" : "allow").put("operation", operation)
-                        .put("resource", type).put("name", each.resourceName())
-                        .put("pattern", Rules.word(PatternType.of(each.patternType())))
-                        .put("host", each.host()).end());
+                terminal.out().println(new JsonObject().with("principal", each.principal())
+                        .with("permission", denies ? "deny" : "allow").with("operation", operation)
+                        .with("resource", type).with("name", each.resourceName())
+                        .with("pattern", Rules.word(PatternType.of(each.patternType())))
+                        .with("host", each.host()));
             }
             if (!given.has("-o") && !rules.isEmpty()) table.print(terminal.out());
             if (!given.has("-o") && rules.isEmpty() && terminal.outIsPerson()) terminal.out().println("no ACLs");

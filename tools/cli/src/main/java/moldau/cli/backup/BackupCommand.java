@@ -14,7 +14,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
@@ -110,11 +110,11 @@ public final class BackupCommand {
                 continue;
             }
             if (isJson) {
-                Json line = new Json().begin().put("id", id).put("clusterId", it.clusterId())
-                        .put("startedMs", it.startedMs()).put("finishedMs", it.finishedMs())
-                        .put("topics", it.topicCount()).put("bytes", it.bytes()).put("newBytes", it.newBytes());
-                if (it.isEncrypted()) line.put("keyPair", it.keyPair());
-                terminal.out().println(line.end());
+                JsonObject line = new JsonObject().with("id", id).with("clusterId", it.clusterId())
+                        .with("startedMs", it.startedMs()).with("finishedMs", it.finishedMs())
+                        .with("topics", it.topicCount()).with("bytes", it.bytes()).with("newBytes", it.newBytes());
+                if (it.isEncrypted()) line.with("keyPair", it.keyPair());
+                terminal.out().println(line);
             }
             table.row(id, Durations.text(Math.max(0, System.currentTimeMillis() - it.startedMs())),
                     Durations.text(it.finishedMs() - it.startedMs()), it.topicCount(), ProgressLine.size(it.bytes()),
@@ -132,9 +132,9 @@ public final class BackupCommand {
         for (Manifest.Topic each : manifest.topics()) {
             long offsets = each.partitions().stream().mapToLong(it -> it.end() - it.start()).sum();
             if (isJson) {
-                terminal.out().println(new Json().begin().put("name", each.name())
-                        .put("partitions", each.partitions().size()).put("offsets", offsets)
-                        .put("bytes", each.bytes()).end());
+                terminal.out().println(new JsonObject().with("name", each.name())
+                        .with("partitions", each.partitions().size()).with("offsets", offsets)
+                        .with("bytes", each.bytes()));
             }
             table.row(Printable.escape(each.name()), each.partitions().size(), offsets,
                     ProgressLine.size(each.bytes()));

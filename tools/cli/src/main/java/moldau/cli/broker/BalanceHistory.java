@@ -12,7 +12,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 
@@ -54,17 +54,14 @@ final class BalanceHistory {
         return table;
     }
 
-    private static Json json(PastMove past) {
+    private static JsonObject json(PastMove past) {
         PlannedMove move = past.move();
-        Json json = new Json().begin().put("endedMs", past.atMs()).put("topic", move.partition().topic())
-                .put("partition", move.partition().partition()).beginList("from");
-        for (int each : move.from()) json.add(each);
-        json.endList().beginList("to");
-        for (int each : move.to()) json.add(each);
-        json.endList().put("by", past.who()).put("outcome", past.outcome().word()).put("reason", move.reason().label());
+        JsonObject json = new JsonObject().with("endedMs", past.atMs()).with("topic", move.partition().topic())
+                .with("partition", move.partition().partition()).with("from", move.from()).with("to", move.to())
+                .with("by", past.who()).with("outcome", past.outcome().word()).with("reason", move.reason().label());
         if (move.inside() != null) {
-            json.put("broker", move.inside().broker()).put("directory", move.inside().directory());
+            json.with("broker", move.inside().broker()).with("directory", move.inside().directory());
         }
-        return json.end();
+        return json;
     }
 }

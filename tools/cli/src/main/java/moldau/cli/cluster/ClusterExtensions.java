@@ -7,7 +7,7 @@ import moldau.cli.cluster.ExtensionSurvey.Use;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau cluster extensions`: lists the Moldau-only features in use, and how a switch to Apache Kafka affects them.
@@ -27,11 +27,11 @@ final class ClusterExtensions {
         });
     }
 
-    private static Json json(Use use) {
-        return new Json().begin().put("extension", use.extension().id()).put("type", use.type())
-                .put("name", use.name()).put("setting", use.setting())
-                .put("blocksSwitch", use.extension().blocksSwitch())
-                .put("consequence", use.extension().consequence.replace('\n', ' ')).end();
+    private static JsonObject json(Use use) {
+        return new JsonObject().with("extension", use.extension().id()).with("type", use.type())
+                .with("name", use.name()).with("setting", use.setting())
+                .with("blocksSwitch", use.extension().blocksSwitch())
+                .with("consequence", use.extension().consequence.replace('\n', ' '));
     }
 
     private static void print(PrintStream out, List<Use> uses, boolean isBlocked) {

@@ -18,7 +18,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -168,9 +168,9 @@ final class ClusterStatus {
             long replicas = count(heard, each -> each.replicaNodes().contains(id));
             long behind = count(heard, each -> each.replicaNodes().contains(id) && !each.isrNodes().contains(id));
             if (isJson) {
-                out.println(new Json().begin().put("node", id).put("address", row.address()).put("pid", row.pid())
-                        .put("state", row.state()).put("leads", leads).put("replicas", replicas)
-                        .put("behind", behind).end());
+                out.println(new JsonObject().with("node", id).with("address", row.address()).with("pid", row.pid())
+                        .with("state", row.state()).with("leads", leads).with("replicas", replicas)
+                        .with("behind", behind));
             }
             table.row(id, row.address() == null ? "-" : row.address(), shown(row.pid()), row.state(), shown(leads),
                     shown(replicas), shown(behind));

@@ -18,7 +18,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -173,8 +173,8 @@ public final class DoctorCommand {
         statuses.add(result.status());
         String status = result.status().name().toLowerCase(Locale.ROOT);
         if (isJson) {
-            terminal.out().println(new Json().begin().put("step", result.step()).put("status", status)
-                    .put("text", result.text()).put("fix", result.fix().isEmpty() ? null : result.fix()).end());
+            terminal.out().println(new JsonObject().with("step", result.step()).with("status", status)
+                    .with("text", result.text()).with("fix", result.fix().isEmpty() ? null : result.fix()));
         } else {
             // Host names, certificates and error messages come from the other end, and must not control the terminal.
             terminal.out().printf("%-8s %s: %s%n", result.status() == Status.FAILED ? "FAILED" : status,

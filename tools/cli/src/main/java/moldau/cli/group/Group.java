@@ -8,7 +8,7 @@ import moldau.cli.options.CommandNames;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
@@ -78,14 +78,14 @@ public final class Group {
         return number < 0 ? "-" : Long.toString(number);
     }
 
-    private static Json json(String name, GroupDescription group, GroupRow row) {
-        return new Json().begin().put("group", name).put("type", GroupList.word(group.type()))
-                .put("state", group.state()).put("assignor", group.assignor()).put("epoch", group.epoch())
-                .put("targetEpoch", group.targetEpoch()).put("topic", row.partition().topic())
-                .put("partition", row.partition().partition())
-                .put("current", row.current()).put("end", row.end()).put("lag", row.lag())
-                .put("member", row.member() == null ? null : row.member().id())
-                .put("memberEpoch", row.member() == null ? GroupDescription.UNKNOWN : row.member().epoch()).end();
+    private static JsonObject json(String name, GroupDescription group, GroupRow row) {
+        return new JsonObject().with("group", name).with("type", GroupList.word(group.type()))
+                .with("state", group.state()).with("assignor", group.assignor()).with("epoch", group.epoch())
+                .with("targetEpoch", group.targetEpoch()).with("topic", row.partition().topic())
+                .with("partition", row.partition().partition())
+                .with("current", row.current()).with("end", row.end()).with("lag", row.lag())
+                .with("member", row.member() == null ? null : row.member().id())
+                .with("memberEpoch", row.member() == null ? GroupDescription.UNKNOWN : row.member().epoch());
     }
 
     private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {

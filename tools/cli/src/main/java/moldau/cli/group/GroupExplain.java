@@ -7,10 +7,10 @@ import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
 import moldau.cli.terminal.ShellWords;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
+import moldau.registry.json.PlainJson;
 import moldau.status.Amounts;
 import moldau.status.explain.GroupExplanation;
 import moldau.status.explain.GroupSampler;
@@ -40,7 +40,7 @@ final class GroupExplain {
                             + Amounts.span(GroupSampler.WINDOW_MS_MAX) + " in all...");
                 }
             });
-            if (given.has("-o")) terminal.out().println(new Json().addTree(found.json()));
+            if (given.has("-o")) terminal.out().println(PlainJson.write(found.json()));
             else print(found, terminal);
             return Exit.OK;
         });

@@ -5,7 +5,7 @@ import java.util.Locale;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.status.GroupPosition;
@@ -35,9 +35,9 @@ public final class GroupList {
                 if (output.equals("name")) {
                     terminal.out().println(each.groupId());
                 } else if (output.equals("json")) {
-                    terminal.out().println(new Json().begin().put("group", each.groupId())
-                            .put("type", each.groupType()).put("state", each.groupState())
-                            .put("protocol", each.protocolType()).end());
+                    terminal.out().println(new JsonObject().with("group", each.groupId())
+                            .with("type", each.groupType()).with("state", each.groupState())
+                            .with("protocol", each.protocolType()));
                 }
                 table.row(each.groupId(), each.groupType(), each.groupState(), each.protocolType());
             }

@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.GroupDescription;
@@ -48,23 +48,13 @@ final class GroupMembers {
         return all.isEmpty() ? "-" : String.join(",", all.stream().sorted().map(TopicPartition::toString).toList());
     }
 
-    private static Json json(GroupDescription group, GroupDescription.Member member) {
-        Json json = new Json().begin().put("group", group.group()).put("member", member.id())
-                .put("instance", orNull(member.instance())).put("rack", orNull(member.rack()))
-                .put("client", member.clientId()).put("host", member.host())
-                .put("speaks", speaks(group, member)).put("epoch", member.epoch());
-        json.beginList("topics");
-        for (String each : member.topics()) json.add(each);
-        json.endList().put("regex", orNull(member.regex()));
-        list(json, "has", member.assigned());
-        list(json, "target", member.target());
-        return json.end();
-    }
-
-    static void list(Json json, String name, List<TopicPartition> partitions) {
-        json.beginList(name);
-        for (TopicPartition each : partitions) json.add(each.toString());
-        json.endList();
+    private static JsonObject json(GroupDescription group, GroupDescription.Member member) {
+        return new JsonObject().with("group", group.group()).with("member", member.id())
+                .with("instance", orNull(member.instance())).with("rack", orNull(member.rack()))
+                .with("client", member.clientId()).with("host", member.host())
+                .with("speaks", speaks(group, member)).with("epoch", member.epoch())
+                .with("topics", member.topics()).with("regex", orNull(member.regex()))
+                .with("has", member.assigned()).with("target", member.target());
     }
 
     private static String orNull(String text) {

@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.base.Printable;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.ShareGroups;
@@ -32,11 +32,11 @@ final class ShareGroupCommands {
                     group.members().stream().filter(member -> ShareGroups.assigned(member).contains(each)).count();
             table.row(each.topic(), each.partition(), Group.dash(lag.offset()), Group.dash(lag.records()), members);
             if (!isJson) return;
-            terminal.out().println(new Json().begin().put("group", group.groupId()).put("type", "share")
-                    .put("state", group.groupState()).put("epoch", group.groupEpoch())
-                    .put("topic", each.topic()).put("partition", each.partition())
-                    .put("start", lag.offset()).put("lag", lag.records()).put("members", members)
-                    .put("notDue", lag.notDue()).end());
+            terminal.out().println(new JsonObject().with("group", group.groupId()).with("type", "share")
+                    .with("state", group.groupState()).with("epoch", group.groupEpoch())
+                    .with("topic", each.topic()).with("partition", each.partition())
+                    .with("start", lag.offset()).with("lag", lag.records()).with("members", members)
+                    .with("notDue", lag.notDue()));
         });
         if (isJson) return Exit.OK;
         LagTotal total = LagTotal.of(lags);
@@ -56,12 +56,10 @@ final class ShareGroupCommands {
             table.row(each.memberId(), each.clientId(), each.clientHost(), each.memberEpoch(),
                     GroupMembers.partitions(has));
             if (!isJson) continue;
-            Json json = new Json().begin().put("group", group.groupId()).put("member", each.memberId())
-                    .put("rack", each.rackId()).put("client", each.clientId()).put("host", each.clientHost())
-                    .put("speaks", "share").put("epoch", each.memberEpoch()).beginList("topics");
-            each.subscribedTopicNames().forEach(json::add);
-            GroupMembers.list(json.endList(), "has", has);
-            terminal.out().println(json.end());
+            terminal.out().println(new JsonObject().with("group", group.groupId()).with("member", each.memberId())
+                    .with("rack", each.rackId()).with("client", each.clientId()).with("host", each.clientHost())
+                    .with("speaks", "share").with("epoch", each.memberEpoch())
+                    .with("topics", each.subscribedTopicNames()).with("has", has));
         }
         if (!isJson && !group.members().isEmpty()) table.print(terminal.out());
         else if (!isJson && terminal.outIsPerson()) terminal.out().println("no members");

@@ -17,7 +17,7 @@ import moldau.base.settings.Settings;
 import moldau.base.tls.InlineStores;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.registry.json.PlainJson;
 import moldau.wire.sasl.Jaas;
 
 /// Writes the files with which a user's clients connect. The three families of clients name their settings differently,
@@ -112,7 +112,7 @@ public final class ClientFiles {
         settings.put("ssl", trusted.isEmpty() ? protocol.equals("SASL_SSL") : Map.of("ca", trusted));
         settings.put("sasl", new TreeMap<>(Map.of("mechanism", NewUser.MECHANISM.toLowerCase(Locale.ROOT),
                 "username", login.option("username"), "password", login.option("password"))));
-        SecretFile.write(forKafkaJs(), new Json().addTree(settings) + "\n");
+        SecretFile.write(forKafkaJs(), PlainJson.write(settings) + "\n");
     }
 
     /// Returns the truststore as PEM, because only Java reads JKS. It is empty if the system's authorities are trusted.

@@ -1,5 +1,6 @@
 package moldau.cli.mirror;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -8,7 +9,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -102,34 +103,29 @@ final class MirrorListing {
         return ms < 0 ? "?" : ms < 10_000 ? String.format(Locale.ROOT, "%.1f s", ms / 1000.0) : Durations.text(ms);
     }
 
-    private static Json json(MirrorStatus status) {
-        MirrorDefinition mirror = status.definition();
-        var json = new Json().begin().put("name", mirror.name()).put("source", mirror.sourceText())
-                .put("state", mirror.phase().toString()).put("topics", mirror.topics()).beginList("partitions");
+    private static JsonObject json(MirrorStatus status) {
+        var partitions = new ArrayList<JsonObject>();
         for (MirrorProgress each : status.partitions()) {
-            json.begin().put("topic", each.topic()).put("partition", each.partition())
-                    .put("state", each.state().toString()).put("start", each.start()).put("end", each.end());
-            put(json, "sourceEnd", each.sourceEnd());
-            put(json, "lag", each.lag());
-            put(json, "lagMs", each.lagMs());
-            json.put("reason", each.reason()).end();
+            partitions.add(new JsonObject().with("topic", each.topic()).with("partition", each.partition())
+                    .with("state", each.state().toString()).with("start", each.start()).with("end", each.end())
+                    .with("sourceEnd", orNull(each.sourceEnd())).with("lag", orNull(each.lag()))
+                    .with("lagMs", orNull(each.lagMs())).with("reason", each.reason()));
         }
         for (TopicPartition each : status.unknown()) {
-            json.begin().put("topic", each.topic()).put("partition", each.partition()).put("state", "unknown").end();
+            partitions.add(new JsonObject().with("topic", each.topic()).with("partition", each.partition())
+                    .with("state", "unknown"));
         }
-        json.endList().beginList("notes");
-        for (MirrorReport.Note each : status.notes()) {
-            json.begin().put("kind", each.kind().toString()).put("text", each.text()).end();
-        }
-        json.endList().beginList("steps");
-        for (MirrorReport.Step each : status.steps()) {
-            put(json.begin().put("name", each.name()), "lagMs", each.lagMs());
-            json.end();
-        }
-        return json.endList().end();
+        List<JsonObject> notes = status.notes().stream()
+                .map(each -> new JsonObject().with("kind", each.kind().toString()).with("text", each.text())).toList();
+        List<JsonObject> steps = status.steps().stream()
+                .map(each -> new JsonObject().with("name", each.name()).with("lagMs", orNull(each.lagMs()))).toList();
+        MirrorDefinition mirror = status.definition();
+        return new JsonObject().with("name", mirror.name()).with("source", mirror.sourceText())
+                .with("state", mirror.phase().toString()).with("topics", mirror.topics())
+                .with("partitions", partitions).with("notes", notes).with("steps", steps);
     }
 
-    private static void put(Json json, String name, long number) {
-        json.putJson(name, number < 0 ? "null" : Long.toString(number));
+    private static Long orNull(long number) {
+        return number < 0 ? null : number;
     }
 }

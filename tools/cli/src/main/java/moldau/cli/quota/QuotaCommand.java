@@ -15,7 +15,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
@@ -82,13 +82,13 @@ public final class QuotaCommand {
         return cells.toArray();
     }
 
-    private static Json json(QuotaHolder holder, Map<QuotaOption, Double> quotas) {
-        var json = new Json().begin();
+    private static JsonObject json(QuotaHolder holder, Map<QuotaOption, Double> quotas) {
+        var json = new JsonObject();
         for (String type : QuotaHolder.TYPES) {
-            if (holder.names().containsKey(type)) json.put(type, holder.names().get(type));
+            if (holder.names().containsKey(type)) json.with(type, holder.names().get(type));
         }
-        quotas.forEach((quota, value) -> json.put(quota.key, QuotaOption.exact(value)));
-        return json.end();
+        quotas.forEach((quota, value) -> json.with(quota.key, QuotaOption.exact(value)));
+        return json;
     }
 
     private static int set(Terminal terminal, List<String> words) {

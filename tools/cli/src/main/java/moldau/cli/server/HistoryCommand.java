@@ -25,7 +25,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -159,8 +159,8 @@ public final class HistoryCommand {
     private void course(Measured of, Path data, NodeHistory.TimeSeries course) {
         if (isJson) {
             for (HistorySample each : course.samples()) {
-                Json row = new Json().begin().put("at", Instant.ofEpochMilli(each.atMs()).toString())
-                        .put("stepMs", course.stepMs());
+                JsonObject row = new JsonObject().with("at", Instant.ofEpochMilli(each.atMs()).toString())
+                        .with("stepMs", course.stepMs());
                 json(row, each, of);
             }
             return;
@@ -174,7 +174,7 @@ public final class HistoryCommand {
 
     private void busiest(HistorySample all, Measured.Kind kind, int lines) {
         List<Measured> rows = all.all(kind).stream().limit(lines).toList();
-        if (isJson) rows.forEach(each -> json(new Json().begin(), all, each));
+        if (isJson) rows.forEach(each -> json(new JsonObject(), all, each));
         if (isJson || rows.isEmpty()) return;
         Table table = table(kind.name(), kind);
         for (Measured each : rows) row(table, each.name(), all, each);
@@ -182,13 +182,13 @@ public final class HistoryCommand {
         table.print(out);
     }
 
-    private void json(Json row, HistorySample sample, Measured of) {
-        if (of.kind() != Measured.Kind.NODE) row.put(word(of.kind()), of.name());
+    private void json(JsonObject row, HistorySample sample, Measured of) {
+        if (of.kind() != Measured.Kind.NODE) row.with(word(of.kind()), of.name());
         for (Measure each : of.kind().measures()) {
             double value = sample.get(of, each);
-            row.put(each.key(), Double.isNaN(value) ? null : new BigDecimal(value, new MathContext(4)));
+            row.with(each.key(), Double.isNaN(value) ? null : new BigDecimal(value, new MathContext(4)));
         }
-        out.println(row.end());
+        out.println(row);
     }
 
     private static Table table(String first, Measured.Kind kind) {

@@ -10,7 +10,7 @@ import moldau.cli.local.NodeFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau server status`: whether a node runs on the data here, where it listens and since when.
@@ -43,9 +43,9 @@ public final class ServerStatus {
         String data = Path.of(settings.metadataLogDir()).toAbsolutePath().toString();
         long seconds = Math.max(0, System.currentTimeMillis() - file.startedMs()) / 1000;
         if (given.get("-o", "").equals("json")) {
-            terminal.out().println(new Json().begin().put("state", "running").put("pid", file.pid())
-                    .put("kafka", file.address()).put("data", data).put("uptimeSeconds", seconds)
-                    .put("version", file.version()).end());
+            terminal.out().println(new JsonObject().with("state", "running").with("pid", file.pid())
+                    .with("kafka", file.address()).with("data", data).with("uptimeSeconds", seconds)
+                    .with("version", file.version()));
         } else {
             terminal.out().println(file.version() + " runs");
             terminal.out().println("  data     " + data);

@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.stream.Collectors;
-import moldau.cli.group.GroupRow;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.streams.engine.group.Announcement;
@@ -119,31 +118,27 @@ final class StreamDescribe {
         return process.endpoint().isEmpty() ? process.id().toString() : process.endpoint();
     }
 
-    private static Json json(String application, String state, TaskRow task, List<TaskMove> moves) {
-        Json json = new Json().begin().put("application", application).put("state", state)
-                .put("task", task.id().toString()).put("subTopology", task.id().subtopology())
-                .put("instance", task.runner().id().toString()).put("host", task.runner().host())
-                .put("endpoint", task.runner().endpoint().isEmpty() ? null : task.runner().endpoint());
-        json.beginList("copies");
-        for (GroupInstances.Process each : task.copies()) json.add(each.id().toString());
-        json.endList().put("lag", InputLag.of(task.inputs()).records());
+    private static JsonObject json(String application, String state, TaskRow task, List<TaskMove> moves) {
+        JsonObject json = new JsonObject().with("application", application).with("state", state)
+                .with("task", task.id().toString()).with("subTopology", task.id().subtopology())
+                .with("instance", task.runner().id().toString()).with("host", task.runner().host())
+                .with("endpoint", task.runner().endpoint().isEmpty() ? null : task.runner().endpoint());
+        json.with("copies", task.copies().stream().map(each -> each.id().toString()).toList())
+                .with("lag", InputLag.of(task.inputs()).records());
         if (task.filling() != null) {
-            json.put("restoreLeft", task.filling().left()).put("restoreAll", task.filling().all());
-            if (task.filling().leftMs() != RestoreStatus.UNKNOWN) json.put("restoreLeftMs", task.filling().leftMs());
+            json.with("restoreLeft", task.filling().left()).with("restoreAll", task.filling().all());
+            if (task.filling().leftMs() != RestoreStatus.UNKNOWN) json.with("restoreLeftMs", task.filling().leftMs());
         }
         moves.stream().filter(each -> each.task().equals(task.id())).findFirst().ifPresent(move -> {
-            json.put("movesTo", move.to().id().toString());
+            json.with("movesTo", move.to().id().toString());
             RestoreStatus filling = move.filling();
             if (filling == null) return;
-            json.put("moveLeft", filling.left()).put("moveAll", filling.all())
-                    .put("moveUnit", filling.areBytes() ? "bytes" : "records");
-            if (filling.leftMs() != RestoreStatus.UNKNOWN) json.put("moveLeftMs", filling.leftMs());
+            json.with("moveLeft", filling.left()).with("moveAll", filling.all())
+                    .with("moveUnit", filling.areBytes() ? "bytes" : "records");
+            if (filling.leftMs() != RestoreStatus.UNKNOWN) json.with("moveLeftMs", filling.leftMs());
         });
-        json.beginList("inputs");
-        for (GroupRow each : task.inputs()) {
-            json.begin().put("topic", each.partition().topic()).put("partition", each.partition().partition())
-                    .put("current", each.current()).put("end", each.end()).end();
-        }
-        return json.endList().end();
+        return json.with("inputs", task.inputs().stream().map(each -> new JsonObject()
+                .with("topic", each.partition().topic()).with("partition", each.partition().partition())
+                .with("current", each.current()).with("end", each.end())).toList());
     }
 }

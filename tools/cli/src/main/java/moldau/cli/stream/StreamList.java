@@ -6,7 +6,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 
@@ -35,9 +35,9 @@ final class StreamList {
             int tasks = each.census().tasks().size();
             InputLag lag = InputLag.of(TaskRow.inputs(rows, each).values());
             if (output.equals("json")) {
-                terminal.out().println(new Json().begin().put("application", each.id()).put("state", each.state())
-                        .put("instances", instances).put("threads", each.census().threads())
-                        .put("tasks", tasks).put("lag", lag.records()).end());
+                terminal.out().println(new JsonObject().with("application", each.id()).with("state", each.state())
+                        .with("instances", instances).with("threads", each.census().threads())
+                        .with("tasks", tasks).with("lag", lag.records()));
             } else {
                 table.row(each.id(), each.state(), instances, each.census().threads(), tasks, lag);
             }

@@ -10,7 +10,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -116,17 +116,17 @@ final class TableStatus {
         table.print(terminal.out());
     }
 
-    private static Json json(Line table) {
+    private static JsonObject json(Line table) {
         TableReport report = table.report;
         TableRecord record = report.record();
-        Json line = new Json().begin().put("topic", record.topic()).put("table", report.table())
-                .put("location", report.location()).put("mode", record.mode().toString()).put("state", table.state())
-                .put("rows", known(report.rows())).put("records", record.progress().records())
-                .put("errors", record.progress().errors()).put("lag", known(report.lag()))
-                .put("files", known(report.files())).put("bytes", known(report.bytes()))
-                .put("lastCommitMs", record.changedMs());
-        if (table.stop != null) line.put("cause", table.stop.reason().name()).put("message", table.stop.getMessage());
-        return line.end();
+        JsonObject line = new JsonObject().with("topic", record.topic()).with("table", report.table())
+                .with("location", report.location()).with("mode", record.mode().toString()).with("state", table.state())
+                .with("rows", known(report.rows())).with("records", record.progress().records())
+                .with("errors", record.progress().errors()).with("lag", known(report.lag()))
+                .with("files", known(report.files())).with("bytes", known(report.bytes()))
+                .with("lastCommitMs", record.changedMs());
+        if (table.stop != null) line.with("cause", table.stop.reason().name()).with("message", table.stop.getMessage());
+        return line;
     }
 
     private static BigDecimal known(Long count) {

@@ -5,9 +5,9 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.registry.json.PlainJson;
 import moldau.status.Amounts;
 import moldau.status.ClientCensus;
 import moldau.status.ClientUsage;
@@ -35,7 +35,7 @@ public final class ClientsCommand {
             // A misspelled topic must not look like one that nobody uses.
             if (census.rows().isEmpty() && !filter.topic().isEmpty()) cluster.admin().partitions(filter.topic());
             if (given.has("-o")) {
-                for (ClientUsage each : census.rows()) terminal.out().println(new Json().addTree(each.json()));
+                for (ClientUsage each : census.rows()) terminal.out().println(PlainJson.write(each.json()));
             } else {
                 if (!census.rows().isEmpty()) table(census.rows()).print(terminal.out());
                 terminal.out().println((census.rows().isEmpty() ? "" : "\n") + census.coverage());

@@ -12,8 +12,8 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import moldau.cli.options.Grammar;
-import moldau.cli.terminal.Json;
 import moldau.client.Received;
+import moldau.registry.json.PlainJson;
 import moldau.wire.batch.Header;
 
 /// How a record is printed: text with percent fields.
@@ -136,7 +136,7 @@ final class Format {
         switch (how) {
             case "hex" -> out.print(HexFormat.of().formatHex(bytes));
             case "base64" -> out.print(Base64.getEncoder().encodeToString(bytes));
-            case "json" -> out.print(new Json().add(new String(bytes, StandardCharsets.UTF_8)));
+            case "json" -> out.print(PlainJson.write(new String(bytes, StandardCharsets.UTF_8)));
             default -> out.write(bytes, 0, bytes.length);
         }
     }

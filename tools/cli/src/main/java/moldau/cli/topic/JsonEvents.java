@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Spelling;
 import moldau.client.Event;
 import moldau.registry.record.TimeText;
@@ -163,12 +163,12 @@ final class JsonEvents {
     }
 
     /// Writes a key or a value: as text, and if it is none also byte by byte.
-    static void put(Json json, String name, byte[] bytes) {
+    static void put(JsonObject json, String name, byte[] bytes) {
         String text = Format.text(bytes);
-        json.put(name, text);
+        json.with(name, text);
         boolean isText = text == null || text.indexOf('\uFFFD') < 0
                 || Arrays.equals(bytes, text.getBytes(StandardCharsets.UTF_8));
-        if (!isText) json.put(name + BASE64, Base64.getEncoder().encodeToString(bytes));
+        if (!isText) json.with(name + BASE64, Base64.getEncoder().encodeToString(bytes));
     }
 
     /// The parser's complaint without its advice to programmers.

@@ -1,10 +1,11 @@
 package moldau.cli.topic;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.csv.CsvOptions;
 import moldau.cli.options.Arguments;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 import moldau.registry.record.SearchBounds;
@@ -94,23 +95,23 @@ final class RecordPrinter {
         decoding.tellUnread();
     }
 
-    private static Json json(Decoding.Printed printed) {
+    private static JsonObject json(Decoding.Printed printed) {
         Received record = printed.record();
-        Json json = new Json().begin().put("topic", record.topic()).put("partition", record.partition())
-                .put("offset", record.offset()).put("timestamp", record.timestampMs());
-        if (printed.isKeyJson()) json.putJson("key", Format.text(record.key()));
+        JsonObject json = new JsonObject().with("topic", record.topic()).with("partition", record.partition())
+                .with("offset", record.offset()).with("timestamp", record.timestampMs());
+        if (printed.isKeyJson()) json.withJson("key", Format.text(record.key()));
         else JsonEvents.put(json, "key", record.key());
-        if (printed.isValueJson()) json.putJson("value", Format.text(record.value()));
+        if (printed.isValueJson()) json.withJson("value", Format.text(record.value()));
         else JsonEvents.put(json, "value", record.value());
         if (!record.headers().isEmpty()) {
-            json.beginList("headers");
+            var headers = new ArrayList<JsonObject>();
             for (Header each : record.headers()) {
-                json.begin().put("key", each.key());
-                JsonEvents.put(json, "value", Format.copy(each.value()));
-                json.end();
+                JsonObject header = new JsonObject().with("key", each.key());
+                JsonEvents.put(header, "value", Format.copy(each.value()));
+                headers.add(header);
             }
-            json.endList();
+            json.with("headers", headers);
         }
-        return json.end();
+        return json;
     }
 }

@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
@@ -39,8 +39,8 @@ record TierBounds(Map<TopicPartition, Long> localStarts, Map<TopicPartition, Adm
         return last < first ? "none" : first + ".." + last;
     }
 
-    void put(Json json, TopicPartition at) {
-        json.put("localStart", localStarts.get(at));
-        if (lastTiered.containsKey(at)) json.put("lastTiered", lastTiered.get(at).offset());
+    void put(JsonObject json, TopicPartition at) {
+        json.with("localStart", localStarts.get(at));
+        if (lastTiered.containsKey(at)) json.with("lastTiered", lastTiered.get(at).offset());
     }
 }

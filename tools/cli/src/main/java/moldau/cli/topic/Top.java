@@ -14,7 +14,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
@@ -85,14 +85,14 @@ public final class Top {
     private static String json(ClusterOverview.Moment now, int lines) {
         var text = new StringBuilder();
         for (ClusterOverview.Topic each : now.topics().stream().limit(lines).toList()) {
-            text.append(new Json().begin().put("topic", each.name())
-                    .put("recordsPerSecond", (long) Math.ceil(each.perSecond()))
-                    .put("bytes", each.bytes()).end()).append('\n');
+            text.append(new JsonObject().with("topic", each.name())
+                    .with("recordsPerSecond", (long) Math.ceil(each.perSecond()))
+                    .with("bytes", each.bytes())).append('\n');
         }
         for (ClusterOverview.Group each : now.groups().stream().limit(lines).toList()) {
-            text.append(new Json().begin().put("group", each.name()).put("state", each.state())
-                    .put("lag", each.records()).put("behindMs", each.behindMs())
-                    .put("leftMs", each.leftMs()).end()).append('\n');
+            text.append(new JsonObject().with("group", each.name()).with("state", each.state())
+                    .with("lag", each.records()).with("behindMs", each.behindMs())
+                    .with("leftMs", each.leftMs())).append('\n');
         }
         return text.toString();
     }

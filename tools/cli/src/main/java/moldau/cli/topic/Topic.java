@@ -14,7 +14,7 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Spelling;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -149,13 +149,9 @@ public final class Topic {
         var sorted = new ArrayList<>(topic.partitions());
         sorted.sort((a, b) -> Integer.compare(a.partitionIndex(), b.partitionIndex()));
         if (isJson) {
-            Json json = beginJson(topic, sorted, configs, starts, ends, tier);
-            if (!managed.isEmpty()) {
-                json.name("managed").begin();
-                managed.forEach(json::put);
-                json.end();
-            }
-            out.println(json.end());
+            JsonObject json = json(topic, sorted, configs, starts, ends, tier);
+            if (!managed.isEmpty()) json.with("managed", managed);
+            out.println(json);
             return;
         }
         out.println(name + ": " + count(sorted.size(), "partition") + ", "
@@ -182,25 +178,20 @@ public final class Topic {
         return text.toString();
     }
 
-    private static Json beginJson(MetadataResponse.Topic topic, List<MetadataResponse.Partition> sorted,
+    private static JsonObject json(MetadataResponse.Topic topic, List<MetadataResponse.Partition> sorted,
             Map<String, String> configs, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends,
             TierBounds tier) {
-        Json json = new Json().begin().put("name", topic.name()).put("id", topic.topicId().toString());
-        json.name("configs").begin();
-        configs.forEach(json::put);
-        json.end().beginList("partitions");
+        var partitions = new ArrayList<JsonObject>();
         for (MetadataResponse.Partition each : sorted) {
             var at = new TopicPartition(topic.name(), each.partitionIndex());
-            json.begin().put("partition", each.partitionIndex()).put("leader", each.leaderId())
-                    .put("start", starts.get(at)).put("end", ends.get(at)).beginList("replicas");
-            for (int id : each.replicaNodes()) json.add(id);
-            json.endList().beginList("inSync");
-            for (int id : each.isrNodes()) json.add(id);
-            json.endList();
+            JsonObject json = new JsonObject().with("partition", each.partitionIndex()).with("leader", each.leaderId())
+                    .with("start", starts.get(at)).with("end", ends.get(at))
+                    .with("replicas", each.replicaNodes()).with("inSync", each.isrNodes());
             if (tier != null) tier.put(json, at);
-            json.end();
+            partitions.add(json);
         }
-        return json.endList();
+        return new JsonObject().with("name", topic.name()).with("id", topic.topicId().toString())
+                .with("configs", configs).with("partitions", partitions);
     }
 
     private static int alter(Terminal terminal, List<String> words) {

@@ -8,7 +8,7 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -46,9 +46,9 @@ final class TopicUndelete {
         long nowMs = System.currentTimeMillis();
         for (DeletedTopic each : new TopicTrash(cluster.admin()).list()) {
             if (isJson) {
-                terminal.out().println(new Json().begin().put("name", each.name()).put("id", each.topicId().toString())
-                        .put("partitions", each.partitionCount()).put("deletedMs", each.deletedMs())
-                        .put("keptUntilMs", each.keptUntilMs()).end());
+                terminal.out().println(new JsonObject().with("name", each.name()).with("id", each.topicId().toString())
+                        .with("partitions", each.partitionCount()).with("deletedMs", each.deletedMs())
+                        .with("keptUntilMs", each.keptUntilMs()));
             }
             table.row(each.name(), each.partitionCount(), span(nowMs - each.deletedMs()) + " ago",
                     span(each.keptUntilMs() - nowMs), each.topicId());

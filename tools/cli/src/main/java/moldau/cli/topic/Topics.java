@@ -8,7 +8,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -40,9 +40,9 @@ public final class Topics {
         Map<String, Long> records = records(cluster, topics);
         if (output.equals("json")) {
             for (MetadataResponse.Topic each : topics) {
-                terminal.out().println(new Json().begin().put("name", each.name())
-                        .put("partitions", each.partitions().size()).put("replicas", replicas(each))
-                        .put("records", records.get(each.name())).put("id", each.topicId().toString()).end());
+                terminal.out().println(new JsonObject().with("name", each.name())
+                        .with("partitions", each.partitions().size()).with("replicas", replicas(each))
+                        .with("records", records.get(each.name())).with("id", each.topicId().toString()));
             }
             return Exit.OK;
         }

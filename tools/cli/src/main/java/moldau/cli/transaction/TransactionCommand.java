@@ -1,12 +1,13 @@
 package moldau.cli.transaction;
 
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TransactionStates;
@@ -46,9 +47,9 @@ public final class TransactionCommand {
             for (TransactionStates.Listed each : found) {
                 var it = each.transaction();
                 if (isJson) {
-                    terminal.out().println(new Json().begin().put("id", it.transactionalId())
-                            .put("state", it.transactionState()).put("producer", it.producerId())
-                            .put("coordinator", each.coordinator()).end());
+                    terminal.out().println(new JsonObject().with("id", it.transactionalId())
+                            .with("state", it.transactionState()).with("producer", it.producerId())
+                            .with("coordinator", each.coordinator()));
                 }
                 table.row(it.transactionalId(), it.transactionState(), it.producerId(), each.coordinator());
             }
@@ -92,15 +93,14 @@ public final class TransactionCommand {
 
     private static String json(TransactionStates.Described found) {
         DescribeTransactionsResponse.Transaction it = found.transaction();
-        Json json = new Json().begin().put("id", it.transactionalId()).put("state", it.transactionState())
-                .put("producer", it.producerId()).put("epoch", it.producerEpoch())
-                .put("coordinator", found.coordinator()).put("timeoutMs", it.transactionTimeoutMs())
-                .put("startMs", it.transactionStartTimeMs());
-        json.beginList("partitions");
+        var partitions = new ArrayList<String>();
         for (var topic : it.topics()) {
-            for (int each : topic.partitions()) json.add(topic.topic() + "-" + each);
+            for (int each : topic.partitions()) partitions.add(topic.topic() + "-" + each);
         }
-        return json.endList().end().toString();
+        return new JsonObject().with("id", it.transactionalId()).with("state", it.transactionState())
+                .with("producer", it.producerId()).with("epoch", it.producerEpoch())
+                .with("coordinator", found.coordinator()).with("timeoutMs", it.transactionTimeoutMs())
+                .with("startMs", it.transactionStartTimeMs()).with("partitions", partitions).toString();
     }
 
     private static int abort(Terminal terminal, List<String> words) {

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +39,11 @@ class JsonEventsTest {
     @Test
     void bytesThatAreNoTextComeBackAsTheyWere() {
         byte[] bytes = {'x', (byte) 0xff, (byte) 0x80, 1, 'y'};
-        Json json = new Json().begin();
+        JsonObject json = new JsonObject();
         JsonEvents.put(json, "key", bytes);
         JsonEvents.put(json, "value", "für".getBytes(StandardCharsets.UTF_8));
 
-        Event event = read(json.end().toString());
+        Event event = read(json.toString());
 
         assertArrayEquals(bytes, event.key());
         assertArrayEquals("für".getBytes(StandardCharsets.UTF_8), event.value());

@@ -10,7 +10,7 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -54,15 +54,10 @@ public final class KafkaLogDirs {
         Set<String> topics = given.has("--topic-list") ? Set.copyOf(words(given, "--topic-list")) : Set.of();
         terminal.out().println("Querying brokers for log directories information");
         var logDirs = new BulkLogDirs(cluster.admin().links()).describe(brokers).await();
-        var json = new Json().begin().beginList("brokers");
-        for (int broker : brokers) {
-            json.begin().put("broker", broker).beginList("logDirs");
-            for (var each : logDirs.get(broker)) add(json, each, topics);
-            json.endList().end();
-        }
-        json.endList().put("version", 1).end();
+        List<JsonObject> described = brokers.stream().map(broker -> new JsonObject().with("broker", broker)
+                .with("logDirs", logDirs.get(broker).stream().map(each -> json(each, topics)).toList())).toList();
         terminal.out().println("Received log directory information from brokers " + Reassignment.comma(brokers));
-        terminal.out().println(json);
+        terminal.out().println(new JsonObject().with("brokers", described).with("version", 1));
         return Exit.OK;
     }
 
@@ -85,17 +80,18 @@ public final class KafkaLogDirs {
     }
 
     /// @param topics empty for all
-    private static void add(Json json, DescribeLogDirsResponse.LogDir directory, Set<String> topics) {
-        json.begin().beginList("partitions");
+    private static JsonObject json(DescribeLogDirsResponse.LogDir directory, Set<String> topics) {
+        var partitions = new ArrayList<JsonObject>();
         for (var topic : directory.topics()) {
             if (!topics.isEmpty() && !topics.contains(topic.name())) continue;
             for (var row : topic.partitions()) {
-                json.begin().put("partition", topic.name() + "-" + row.partitionIndex())
-                        .put("size", row.partitionSize()).put("offsetLag", row.offsetLag())
-                        .put("isFuture", row.isFutureKey()).end();
+                partitions.add(new JsonObject().with("partition", topic.name() + "-" + row.partitionIndex())
+                        .with("size", row.partitionSize()).with("offsetLag", row.offsetLag())
+                        .with("isFuture", row.isFutureKey()));
             }
         }
-        json.endList().put("error", error(directory.errorCode())).put("logDir", directory.logDir()).end();
+        return new JsonObject().with("partitions", partitions).with("error", error(directory.errorCode()))
+                .with("logDir", directory.logDir());
     }
 
     /// The class of the client that stands for the error, as Apache's tool tells it.

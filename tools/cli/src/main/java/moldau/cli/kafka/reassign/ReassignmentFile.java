@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Json;
+import moldau.cli.terminal.JsonObject;
 import moldau.client.TopicPartition;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -102,16 +102,14 @@ public record ReassignmentFile(
     static String text(
             SortedMap<TopicPartition, List<Integer>> replicas,
             Map<TopicPartition, Map<Integer, String>> directories) {
-        var json = new Json().begin().put("version", 1).beginList("partitions");
+        var partitions = new ArrayList<JsonObject>();
         replicas.forEach((at, brokers) -> {
-            json.begin().put("topic", at.topic()).put("partition", at.partition()).beginList("replicas");
-            for (int each : brokers) json.add(each);
-            json.endList().beginList("log_dirs");
             Map<Integer, String> of = directories.getOrDefault(at, Map.of());
-            for (int each : brokers) json.add(of.getOrDefault(each, ANY));
-            json.endList().end();
+            partitions.add(new JsonObject().with("topic", at.topic()).with("partition", at.partition())
+                    .with("replicas", brokers)
+                    .with("log_dirs", brokers.stream().map(each -> of.getOrDefault(each, ANY)).toList()));
         });
-        return json.endList().end().toString();
+        return new JsonObject().with("version", 1).with("partitions", partitions).toString();
     }
 
     /// Topics of a file that names topics alone.
