@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.Amounts;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicTrash;
@@ -73,8 +73,7 @@ public final class UncopiedState {
 
     /// The first few of `names`, for a sentence.
     static String some(Collection<String> names) {
-        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+        return Amounts.some(names, NAMES_MAX);
     }
 
     private Collection<String> items(StateKind kind) {

@@ -84,10 +84,4 @@ public record BalanceStatus(
                     isKnown ? Math.ceilDiv(busiest, bytesPerSecond) : -1);
         }
     }
-
-    /// A duration as people say it.
-    public static String span(long seconds) {
-        if (seconds < 120) return seconds + " s";
-        return seconds < 7_200 ? Math.ceilDiv(seconds, 60) + " min" : Math.ceilDiv(seconds, 3_600) + " h";
-    }
 }

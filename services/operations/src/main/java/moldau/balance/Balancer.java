@@ -21,6 +21,7 @@ import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.Obstacle;
 import moldau.balance.plan.PlannedMove;
 import moldau.balance.plan.Planner;
+import moldau.base.Amounts;
 import moldau.client.TopicPartition;
 
 /// The automatic balancer, which decides what to plan and when. It does no I/O: it takes a snapshot of the cluster (a
@@ -378,13 +379,13 @@ public final class Balancer {
                 long leftMs = Math.max(policy.lostBrokerMs() - absences.awayMs(each, nowMs),
                         heldMs + policy.delayMs() - nowMs);
                 return "Broker " + each + " is away. It counts as lost in "
-                        + BalanceStatus.span(Math.ceilDiv(leftMs, 1_000)) + ".";
+                        + Amounts.span(leftMs + 999) + ".";
             }
             if (!isCalm) return "Waiting until the brokers have been stable for "
-                    + BalanceStatus.span(policy.delayMs() / 1_000) + ".";
+                    + Amounts.span(policy.delayMs()) + ".";
             if (!repairs.moves().isEmpty() || loadPlansOwed > 0) return partitions + " will move next.";
             return partitions + " will move when the imbalance has lasted for "
-                    + BalanceStatus.span(policy.imbalanceMs() / 1_000) + " without a reassignment by an operator.";
+                    + Amounts.span(policy.imbalanceMs()) + " without a reassignment by an operator.";
         }
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.Amounts;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.wire.Errors;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Amounts;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeClusterResponse.Client;
 import moldau.wire.message.DescribeClusterResponse.Use;

@@ -38,7 +38,7 @@ class HistoryCommandTest {
 
         String text = history("--at", at).out().replaceAll(" +", " ");
         assertTrue(text.contains(at + ":00 1,200 - -") && text.contains(at + ":10 - - -"), text);
-        assertTrue(text.contains("orders 0.5 - - -") && text.contains("billing - 1 min 30 s -"), text);
+        assertTrue(text.contains("orders 0.5 - - -") && text.contains("billing - 90 s -"), text);
         assertEquals(List.of("{\"at\":\"" + then.toInstant() + "\",\"stepMs\":10000,\"topic\":\"orders\","
                         + "\"recordsIn\":0.5,\"bytesIn\":null,\"bytesOut\":null,\"bytes\":null}"),
                 history("--at", then.plusHours(2).toLocalDateTime() + "+02:00", "--for", "10s", "--topic", "orders",

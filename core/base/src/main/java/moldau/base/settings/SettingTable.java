@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import moldau.base.Spelling;
 
 /// The settings one kind of process or resource has, by key, in the order of declaration.
 ///
@@ -57,6 +58,6 @@ public final class SettingTable {
 
     /// The declared key most like `key`; empty if none is near enough to be meant.
     public String nearest(String key) {
-        return Nearest.to(key, all());
+        return Spelling.to(key, all().stream().map(Setting::key).toList());
     }
 }

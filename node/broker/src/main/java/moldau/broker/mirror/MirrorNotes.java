@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.wire.mirror.MirrorReport;
 
@@ -88,8 +89,6 @@ public final class MirrorNotes {
 
     /// Returns the first few of `names`, for a sentence.
     public static String some(Collection<String> names) {
-        List<String> first = names.stream().limit(KEPT_MAX).map(Printable::escape).toList();
-        int more = names.size() - first.size();
-        return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");
+        return Amounts.some(names.stream().map(Printable::escape).toList(), KEPT_MAX);
     }
 }

@@ -2,7 +2,7 @@ package moldau.broker.replica;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import moldau.base.Amounts;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.replication.isr.SlowBrokers;
@@ -79,7 +79,6 @@ final class ShardLeaders implements LeaderHost<Partition> {
 
     /// Names the first few partitions for a log message, and counts the rest.
     static String names(List<Partition> partitions) {
-        String first = partitions.stream().limit(NAMES_MAX).map(Partition::toString).collect(Collectors.joining(", "));
-        return partitions.size() <= NAMES_MAX ? first : first + " and " + (partitions.size() - NAMES_MAX) + " more";
+        return Amounts.some(partitions, NAMES_MAX);
     }
 }

@@ -1,9 +1,9 @@
 package moldau.server.watch;
 
-import static moldau.status.Amounts.many;
-import static moldau.status.Amounts.number;
-import static moldau.status.Amounts.size;
-import static moldau.status.Amounts.span;
+import static moldau.base.Amounts.many;
+import static moldau.base.Amounts.number;
+import static moldau.base.Amounts.size;
+import static moldau.base.Amounts.span;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;

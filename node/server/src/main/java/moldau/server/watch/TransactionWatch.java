@@ -1,6 +1,6 @@
 package moldau.server.watch;
 
-import static moldau.status.Amounts.many;
+import static moldau.base.Amounts.many;
 
 import java.util.HashMap;
 import java.util.List;

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
+import moldau.base.Amounts;
 import moldau.wire.message.StreamsGroupHeartbeatResponse.Status;
 import moldau.wire.record.StreamsGroupTopologyValue.Subtopology;
 import moldau.wire.record.StreamsGroupTopologyValue.TopicInfo;
@@ -89,8 +89,7 @@ public record TopologyLayout(
 
     /// Lists the first few names, for a message.
     public static String some(Collection<String> names) {
-        return names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
-                + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more" : "");
+        return Amounts.some(names, NAMED_MAX);
     }
 
     static SortedMap<String, TopicInfo> repartitions(GroupTopology topology) {

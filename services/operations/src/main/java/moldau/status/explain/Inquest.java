@@ -1,7 +1,7 @@
 package moldau.status.explain;
 
-import static moldau.status.Amounts.many;
-import static moldau.status.Amounts.number;
+import static moldau.base.Amounts.many;
+import static moldau.base.Amounts.number;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.client.GroupDescription.Member;
 import moldau.client.TopicPartition;
@@ -190,8 +191,7 @@ final class Inquest {
     }
 
     static String names(List<TopicPartition> partitions) {
-        return partitions.stream().limit(NAMED_MAX).map(String::valueOf).collect(Collectors.joining(", "))
-                + (partitions.size() > NAMED_MAX ? " and " + (partitions.size() - NAMED_MAX) + " more" : "");
+        return Amounts.some(partitions, NAMED_MAX);
     }
 
     /// Begins a sentence.

@@ -1,6 +1,6 @@
 package moldau.status.explain;
 
-import static moldau.status.Amounts.span;
+import static moldau.base.Amounts.span;
 import static moldau.status.explain.Inquest.names;
 
 import java.util.List;

@@ -1,7 +1,7 @@
 package moldau.status.explain;
 
-import static moldau.status.Amounts.many;
-import static moldau.status.Amounts.span;
+import static moldau.base.Amounts.many;
+import static moldau.base.Amounts.span;
 import static moldau.status.explain.Inquest.name;
 import static moldau.status.explain.Inquest.names;
 

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import moldau.base.Spelling;
 import moldau.base.settings.Setting;
 import moldau.cli.terminal.Durations;
-import moldau.cli.terminal.Spelling;
 import moldau.client.Admin;
 
 /// The settings that a file gives one topic or group. All others go back to their defaults.

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import moldau.cli.terminal.Spelling;
+import moldau.base.Spelling;
 
 /// A value of a YAML file, with its line. Every scalar is text until its reader asks for something else, so a topic
 /// named `no` or `010` keeps its name. The methods throw a [FileProblem] if the value has another shape.

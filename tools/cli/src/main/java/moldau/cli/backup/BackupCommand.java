@@ -6,12 +6,12 @@ import moldau.backup.Backup;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
@@ -78,8 +78,8 @@ public final class BackupCommand {
     }
 
     private static String contents(Manifest manifest) {
-        return Location.count(manifest.topics().size(), "topic") + ", "
-                + Location.count(manifest.state().groups().size(), "group") + ", " + Location.access(manifest.state());
+        return Amounts.many(manifest.topics().size(), "topic") + ", "
+                + Amounts.many(manifest.state().groups().size(), "group") + ", " + Location.access(manifest.state());
     }
 
     private static int list(Terminal terminal, List<String> words) {
@@ -116,15 +116,15 @@ public final class BackupCommand {
                 if (it.isEncrypted()) line.with("keyPair", it.keyPair());
                 terminal.out().println(line);
             }
-            table.row(id, Durations.text(Math.max(0, System.currentTimeMillis() - it.startedMs())),
-                    Durations.text(it.finishedMs() - it.startedMs()), it.topicCount(), ProgressLine.size(it.bytes()),
+            table.row(id, Amounts.span(Math.max(0, System.currentTimeMillis() - it.startedMs())),
+                    Amounts.span(it.finishedMs() - it.startedMs()), it.topicCount(), ProgressLine.size(it.bytes()),
                     ProgressLine.size(it.newBytes()), Printable.escape(it.clusterId()),
                     it.isEncrypted() ? Printable.escape(it.keyPair()) : "-");
         }
         if (!isJson) table.print(terminal.out());
         if (unread == 0 || ScriptRelease.UP_TO_0_5.isNamedIn(terminal)) return;
         throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED",
-                "the list lacks " + Location.count(unread, "backup") + " that cannot be read");
+                "the list lacks " + Amounts.many(unread, "backup") + " that cannot be read");
     }
 
     private static void listTopics(Terminal terminal, Manifest manifest, boolean isJson) {
@@ -156,7 +156,7 @@ public final class BackupCommand {
             manifest.coverage().flaws().forEach(Location.notes(terminal));
             terminal.out().println("backup " + manifest.summary().id() + " is intact: " + contents(manifest) + "; "
                     + ProgressLine.size(manifest.summary().bytes()) + " in "
-                    + Location.count(manifest.files().size(), "file") + encryption(manifest.summary()));
+                    + Amounts.many(manifest.files().size(), "file") + encryption(manifest.summary()));
             return Exit.OK;
         });
     }

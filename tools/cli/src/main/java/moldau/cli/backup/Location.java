@@ -12,6 +12,7 @@ import java.util.regex.PatternSyntaxException;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.ClusterState;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.objectstore.StoreFault;
 import moldau.base.os.JobGuard;
@@ -116,13 +117,9 @@ public final class Location {
         };
     }
 
-    static String count(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
-    }
-
     /// Names what a backup holds besides topics and groups.
     static String access(ClusterState state) {
-        return count(state.users().stream().map(ClusterState.User::name).distinct().count(), "user") + ", "
-                + count(state.acls().size(), "ACL") + ", " + count(state.quotas().size(), "quota");
+        return Amounts.many(state.users().stream().map(ClusterState.User::name).distinct().count(), "user") + ", "
+                + Amounts.many(state.acls().size(), "ACL") + ", " + Amounts.many(state.quotas().size(), "quota");
     }
 }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.backup.BackupRekeying;
 import moldau.backup.Workers;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.objectstore.ObjectStore;
 import moldau.base.objectstore.RekeyOutcome;
@@ -80,7 +81,7 @@ public final class RekeyCommand {
         if (hasBackups) rekeyBackups(location, storeConfig);
         else terminal.out().println("backups: no key pair is named");
         if (problems.get() == 0) return Exit.OK;
-        throw Failure.of(Exit.FAILED, FAILED, Location.count(problems.get(), "key") + " could not be wrapped. Keep the"
+        throw Failure.of(Exit.FAILED, FAILED, Amounts.many(problems.get(), "key") + " could not be wrapped. Keep the"
                 + " old key pairs, and run the command again when the cause is gone");
     }
 
@@ -176,7 +177,7 @@ public final class RekeyCommand {
 
     private void report(String where, String noun, String pair, List<RekeyOutcome> outcomes) {
         terminal.out().println(where + ": " + (isDryRun ? "would move " : "moved ")
-                + Location.count(Collections.frequency(outcomes, RekeyOutcome.REWRAPPED), noun) + " to key pair "
+                + Amounts.many(Collections.frequency(outcomes, RekeyOutcome.REWRAPPED), noun) + " to key pair "
                 + Printable.escape(pair) + "; " + Collections.frequency(outcomes, RekeyOutcome.CURRENT)
                 + " had it already, " + Collections.frequency(outcomes, RekeyOutcome.UNENCRYPTED) + " not encrypted, "
                 + Collections.frequency(outcomes, RekeyOutcome.FAILED) + " failed");

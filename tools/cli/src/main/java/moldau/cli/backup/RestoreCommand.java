@@ -9,6 +9,7 @@ import moldau.backup.Manifest;
 import moldau.backup.Restore;
 import moldau.backup.RestorePlan;
 import moldau.backup.StateOnlyRestore;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -87,8 +88,8 @@ public final class RestoreCommand {
                 : StateOnlyRestore.ofOffsets(
                         admin, plan, given.get("--as", null), Location.pattern(given, "--groups"), notes);
         int count = restore.changes().size();
-        String what = only.equals(ACLS) ? Location.count(count, "ACL")
-                : "the offsets of " + Location.count(count, "group");
+        String what = only.equals(ACLS) ? Amounts.many(count, "ACL")
+                : "the offsets of " + Amounts.many(count, "group");
         if (given.has("--dry-run")) return list(terminal, plan, what, restore.changes());
         Restore.Report report = restore.run();
         return conclude(terminal, plan, report, report.failures().isEmpty() ? what : "the rest");
@@ -112,7 +113,7 @@ public final class RestoreCommand {
         try (var line = new ProgressLine(terminal, bytes(restore))) {
             restore.verify(Location.progress(line));
         }
-        String what = Location.count(restore.topics().size(), "topic") + access(plan, restore);
+        String what = Amounts.many(restore.topics().size(), "topic") + access(plan, restore);
         return list(terminal, plan, what, restore.changes());
     }
 
@@ -127,8 +128,8 @@ public final class RestoreCommand {
         try (var line = new ProgressLine(terminal, 2 * bytes(restore))) {
             report = restore.run(Location.progress(line));
         }
-        String done = Location.count(restore.topics().size(), "topic") + ", "
-                + Location.count(report.groups(), "group");
+        String done = Amounts.many(restore.topics().size(), "topic") + ", "
+                + Amounts.many(report.groups(), "group");
         return conclude(terminal, plan, report, report.failures().isEmpty() ? done + access(plan, restore) : done);
     }
 

@@ -3,13 +3,13 @@ package moldau.cli.broker;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
-import moldau.balance.BalanceStatus;
 import moldau.balance.CommandedMoves;
 import moldau.balance.MoveRunner.End;
 import moldau.balance.MoveRunner.Ended;
 import moldau.balance.plan.BalancePlan;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.PlannedMove;
+import moldau.base.Amounts;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -63,7 +63,7 @@ final class Moving {
         if (plan.moves().isEmpty()) return;
         if (plan.bytes() > 0) {
             out.println(ProgressLine.size(plan.bytes()) + " to copy, which takes about "
-                    + BalanceStatus.span(moves.estimate(plan).secondsLeft()) + " at "
+                    + Amounts.span(moves.estimate(plan).secondsLeft() * 1_000) + " at "
                     + ProgressLine.size(moves.policy().bytesPerSecond()) + " per second and broker");
         }
         out.println();

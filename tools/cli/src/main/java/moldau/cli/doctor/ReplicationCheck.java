@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import moldau.base.Amounts;
 import moldau.base.Endpoint;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -124,7 +125,7 @@ final class ReplicationCheck {
     }
 
     private String tooFew(String key) {
-        return key + " is " + broker.get(key) + " and the cluster has " + count(registered, "broker") + ".";
+        return key + " is " + broker.get(key) + " and the cluster has " + Amounts.many(registered, "broker") + ".";
     }
 
     private String lower(String key) {
@@ -134,12 +135,14 @@ final class ReplicationCheck {
     private CheckResult partitions(String step, List<Topic> topics) {
         List<String> leaderless = names(topics, (_, each) -> each.leaderId() < 0);
         if (!leaderless.isEmpty()) {
-            return CheckResult.failed(step, "There is no leader for " + some(leaderless) + ".", "Start the brokers "
-                    + outOfSync(topics, each -> each.leaderId() < 0) + ", or check their log directories.");
+            return CheckResult.failed(step, "There is no leader for " + Amounts.some(leaderless, NAMES_SHOWN) + ".",
+                    "Start the brokers " + outOfSync(topics, each -> each.leaderId() < 0)
+                            + ", or check their log directories.");
         }
         List<String> unreached = names(topics, (_, each) -> !reached.contains(each.leaderId()));
         if (!unreached.isEmpty()) {
-            return CheckResult.failed(step, "This client cannot reach the leader of " + some(unreached) + ".",
+            return CheckResult.failed(step,
+                    "This client cannot reach the leader of " + Amounts.some(unreached, NAMES_SHOWN) + ".",
                     "Fix the brokers that failed above.");
         }
         List<String> behind = names(topics, (_, each) -> isUnderReplicated(each));
@@ -147,7 +150,7 @@ final class ReplicationCheck {
             if (tooFewReplicas(step, topics) instanceof CheckResult found) return found;
             int count = topics.stream().mapToInt(each -> each.partitions().size()).sum();
             return CheckResult.ok(step, count == 0 ? "This client sees no topics." : "All replicas of "
-                    + count(count, "partition") + " are in sync, and this client reaches the leaders.");
+                    + Amounts.many(count, "partition") + " are in sync, and this client reaches the leaders.");
         }
         Set<Integer> lagging = outOfSync(topics, ReplicationCheck::isUnderReplicated);
         String fix = live.stream().map(MetadataResponse.Broker::nodeId).toList().containsAll(lagging)
@@ -160,9 +163,10 @@ final class ReplicationCheck {
         List<String> refusing = names(topics, (topic, each) -> isUnderReplicated(each)
                 && each.isrNodes().size() < number(configs.getOrDefault(topic, Map.of()), MIN_ISR));
         return refusing.isEmpty()
-                ? CheckResult.warning(step, "Replicas are out of sync for " + some(behind) + ".", fix)
+                ? CheckResult.warning(step,
+                        "Replicas are out of sync for " + Amounts.some(behind, NAMES_SHOWN) + ".", fix)
                 : CheckResult.failed(step, "Writes with acks=all fail, because fewer replicas than " + MIN_ISR
-                        + " are in sync for " + some(refusing) + ".", fix);
+                        + " are in sync for " + Amounts.some(refusing, NAMES_SHOWN) + ".", fix);
     }
 
     /// Current brokers accept writes once all replicas are in sync, however high the minimum is. Older ones do not.
@@ -176,7 +180,7 @@ final class ReplicationCheck {
         List<String> few = names(topics, (topic, each) ->
                 each.replicaNodes().size() < number(configs.getOrDefault(topic, Map.of()), MIN_ISR));
         return few.isEmpty() ? null : CheckResult.warning(step, "There are fewer replicas than " + MIN_ISR + " for "
-                + some(few) + ". Older brokers reject all writes with acks=all.",
+                + Amounts.some(few, NAMES_SHOWN) + ". Older brokers reject all writes with acks=all.",
                 "Raise the replication factor of these topics, or lower their " + MIN_ISR + ".");
     }
 
@@ -203,14 +207,5 @@ final class ReplicationCheck {
             }
         });
         return brokers;
-    }
-
-    private static String some(List<String> names) {
-        return String.join(", ", names.subList(0, Math.min(NAMES_SHOWN, names.size())))
-                + (names.size() > NAMES_SHOWN ? " and " + (names.size() - NAMES_SHOWN) + " more" : "");
-    }
-
-    private static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
     }
 }

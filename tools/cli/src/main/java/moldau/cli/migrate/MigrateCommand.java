@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.os.DurableFile;
 import moldau.cli.options.Arguments;
@@ -112,7 +113,7 @@ public final class MigrateCommand {
         if (!isDryRun) DurableFile.ORDINARY.replace(file, now);
         files++;
         names += rewritten.names();
-        terminal.out().println(Printable.escape(file.toString()) + "  " + count(rewritten.names(), "name"));
+        terminal.out().println(Printable.escape(file.toString()) + "  " + Amounts.many(rewritten.names(), "name"));
     }
 
     /// Chooses the charset for rewriting a file. Only ASCII text is changed, so any ASCII-compatible encoding can be
@@ -125,8 +126,8 @@ public final class MigrateCommand {
     }
 
     private int report() {
-        terminal.out().println((isDryRun ? "would change " : "changed ") + count(names, "name") + " in "
-                + count(files, "file"));
+        terminal.out().println((isDryRun ? "would change " : "changed ") + Amounts.many(names, "name") + " in "
+                + Amounts.many(files, "file"));
         if (!left.isEmpty()) {
             terminal.out().println();
             terminal.out().println("These imports have no counterpart in Moldau and were not changed:");
@@ -148,9 +149,5 @@ public final class MigrateCommand {
             for (Path each : builds) terminal.out().println("  " + Printable.escape(each.toString()));
         }
         return left.isEmpty() && foreign.isEmpty() ? Exit.OK : Exit.FAILED;
-    }
-
-    private static String count(int count, String what) {
-        return count + " " + what + (count == 1 ? "" : "s");
     }
 }

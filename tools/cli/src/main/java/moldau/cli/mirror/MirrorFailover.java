@@ -4,9 +4,9 @@ import static moldau.cli.mirror.MirrorCommand.say;
 
 import java.util.List;
 import java.util.TreeMap;
+import moldau.base.Amounts;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
@@ -59,7 +59,7 @@ final class MirrorFailover {
         for (MirrorProgress each : status.partitions()) {
             boolean isHeard = each.heardMs() >= 0;
             table.row(each.name(), each.end(), isHeard ? Math.max(0, each.sourceEnd() - each.end()) : "?",
-                    isHeard ? Durations.text(each.heardMs()) + " ago" : "?");
+                    isHeard ? Amounts.span(each.heardMs()) + " ago" : "?");
         }
         for (TopicPartition each : status.unknown()) table.row(each, "?", "?", "?");
         table.print(terminal.out());

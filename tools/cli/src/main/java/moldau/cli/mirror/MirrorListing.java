@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
@@ -100,7 +100,7 @@ final class MirrorListing {
     }
 
     private static String seconds(long ms) {
-        return ms < 0 ? "?" : ms < 10_000 ? String.format(Locale.ROOT, "%.1f s", ms / 1000.0) : Durations.text(ms);
+        return ms < 0 ? "?" : ms < 10_000 ? String.format(Locale.ROOT, "%.1f s", ms / 1000.0) : Amounts.span(ms);
     }
 
     private static JsonObject json(MirrorStatus status) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import moldau.base.Amounts;
 import moldau.cli.local.LocalCluster;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
@@ -165,8 +166,8 @@ public final class HistoryCommand {
             }
             return;
         }
-        out.println("History of the node in " + data + ", in steps of " + Durations.text(course.stepMs()) .replaceAll(
-                " 0 \\w+$", "") + ". Rates are averages, other values are the worst, and - means not measured.\n");
+        out.println("History of the node in " + data + ", in steps of " + Amounts.span(course.stepMs())
+                + ". Rates are averages, other values are the worst, and - means not measured.\n");
         Table table = table("FROM (" + zone() + ")", of.kind());
         for (HistorySample each : course.samples()) row(table, text(each.atMs()), each, of);
         table.print(out);
@@ -219,7 +220,7 @@ public final class HistoryCommand {
             case LAG, MISSING -> String.format(Locale.ROOT, "%,.0f", value);
             case BYTES_IN, BYTES_OUT, SIZE, DISK_FREE -> ProgressLine.size(Math.round(value));
             case WRITE_MS, READ_MS -> String.format(Locale.ROOT, "%.1f ms", value);
-            case BEHIND_MS -> Durations.text(Math.round(value));
+            case BEHIND_MS -> Amounts.span(Math.round(value));
         };
     }
 

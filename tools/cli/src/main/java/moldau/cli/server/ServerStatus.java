@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.broker.config.NodeSettings;
 import moldau.cli.local.NodeFile;
 import moldau.cli.options.Arguments;
@@ -50,7 +51,7 @@ public final class ServerStatus {
             terminal.out().println(file.version() + " runs");
             terminal.out().println("  data     " + data);
             terminal.out().println("  Kafka    " + file.address());
-            terminal.out().println("  process  " + file.pid() + ", for " + duration(seconds));
+            terminal.out().println("  process  " + file.pid() + ", for " + Amounts.span(seconds * 1_000));
         }
         return Exit.OK;
     }
@@ -66,12 +67,5 @@ public final class ServerStatus {
         } catch (IOException | NumberFormatException e) {
             return false;
         }
-    }
-
-    private static String duration(long seconds) {
-        if (seconds < 60) return seconds + " s";
-        if (seconds < 3_600) return seconds / 60 + " min";
-        if (seconds < 86_400) return seconds / 3_600 + " h " + seconds / 60 % 60 + " min";
-        return seconds / 86_400 + " d " + seconds / 3_600 % 24 + " h";
     }
 }

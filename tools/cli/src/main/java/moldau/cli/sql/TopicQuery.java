@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
+import moldau.base.Spelling;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ScriptRelease;
-import moldau.cli.terminal.Spelling;
 import moldau.registry.format.TypeNames;
 
 /// Runs one query over the topics that it names, and repeats it until no record has required a wider column type. The

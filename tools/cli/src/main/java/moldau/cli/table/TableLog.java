@@ -3,8 +3,8 @@ package moldau.cli.table;
 import java.nio.file.FileSystemException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.base.objectstore.StoreFault;
 import moldau.cli.terminal.Terminal;
@@ -38,7 +38,7 @@ final class TableLog implements TableWriter.Listener {
             boolean hasRead = round.task() == Round.Task.READ && round.step() == Round.Step.LANDED;
             if (hasRead || before.report() == null) print(topic + ": " + summary(report));
             if (round.task() == Round.Task.MERGE && round.step() == Round.Step.LANDED) {
-                print(topic + ": merged small files, and has " + count(report.files(), "file") + " now");
+                print(topic + ": merged small files, and has " + manyOrUnknown(report.files(), "file") + " now");
             }
         }
         if (now.stop() != null && (before.stop() == null || before.stop().reason() != now.stop().reason())) {
@@ -50,14 +50,13 @@ final class TableLog implements TableWriter.Listener {
 
     private static String summary(TableReport report) {
         TableProgress progress = report.record().progress();
-        return count(report.rows(), "row") + " from " + count(progress.records(), "record") + ", "
-                + count(progress.errors(), "error") + "; " + (report.lag() == null ? "the lag is unknown"
-                : report.lag() == 0 ? "caught up" : count(report.lag(), "offset") + " to go");
+        return manyOrUnknown(report.rows(), "row") + " from " + Amounts.many(progress.records(), "record") + ", "
+                + Amounts.many(progress.errors(), "error") + "; " + (report.lag() == null ? "the lag is unknown"
+                : report.lag() == 0 ? "caught up" : manyOrUnknown(report.lag(), "offset") + " to go");
     }
 
-    private static String count(long count, String noun) {
-        return count < 0 ? "an unknown number of " + noun + "s"
-                : String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
+    private static String manyOrUnknown(long count, String noun) {
+        return count < 0 ? "an unknown number of " + noun + "s" : Amounts.many(count, noun);
     }
 
     @Override

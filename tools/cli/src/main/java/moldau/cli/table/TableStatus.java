@@ -3,11 +3,11 @@ package moldau.cli.table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
@@ -110,7 +110,7 @@ final class TableStatus {
             table.row(record.topic(), each.table(), record.mode(), each.rows() < 0 ? "?" : each.rows(),
                     record.progress().errors(), each.lag() == null ? "?" : each.lag(),
                     each.files() < 0 ? "?" : each.files(), each.bytes() < 0 ? "?" : ProgressLine.size(each.bytes()),
-                    Durations.text(Math.max(0, System.currentTimeMillis() - record.changedMs())) + " ago",
+                    Amounts.span(Math.max(0, System.currentTimeMillis() - record.changedMs())) + " ago",
                     line.state());
         }
         table.print(terminal.out());

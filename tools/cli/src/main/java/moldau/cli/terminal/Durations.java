@@ -4,15 +4,6 @@ package moldau.cli.terminal;
 public final class Durations {
     private Durations() {}
 
-    /// As one reads it: `4 s`, `3 min 20 s`, `2 d 5 h`.
-    public static String text(long ms) {
-        long seconds = ms / 1_000;
-        if (seconds < 60) return seconds + " s";
-        if (seconds < 3_600) return seconds / 60 + " min " + seconds % 60 + " s";
-        return seconds < 86_400 ? seconds / 3_600 + " h " + seconds / 60 % 60 + " min"
-                : seconds / 86_400 + " d " + seconds / 3_600 % 24 + " h";
-    }
-
     /// @return -1 if it is no duration
     public static long msOrNone(String text) {
         int digits = 0;

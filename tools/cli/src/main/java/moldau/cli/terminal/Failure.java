@@ -2,6 +2,7 @@ package moldau.cli.terminal;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Spelling;
 
 /// Ends a command with a message for people: what was expected, what was found, what to do.
 ///

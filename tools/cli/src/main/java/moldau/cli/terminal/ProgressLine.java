@@ -2,6 +2,7 @@ package moldau.cli.terminal;
 
 import java.io.PrintStream;
 import java.util.Locale;
+import moldau.base.Amounts;
 
 /// A one-line progress bar on standard error, which is erased when the work ends. It appears only on a terminal, and
 /// only after one second.
@@ -38,7 +39,7 @@ public final class ProgressLine implements AutoCloseable {
 
     static String text(long done, long total, long tookMs) {
         int full = (int) (done * (double) WIDTH / total);
-        String left = done == 0 ? "" : ", " + Durations.text((long) (tookMs * ((double) total / done - 1))) + " left";
+        String left = done == 0 ? "" : ", " + Amounts.span((long) (tookMs * ((double) total / done - 1))) + " left";
         return String.format(Locale.ROOT, "%s%s %3d %%  %s of %s%s", "█".repeat(full), "░".repeat(WIDTH - full),
                 (int) (done * 100.0 / total), size(done), size(total), left);
     }

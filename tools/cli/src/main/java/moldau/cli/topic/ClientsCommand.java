@@ -1,6 +1,7 @@
 package moldau.cli.topic;
 
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -8,7 +9,6 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.registry.json.PlainJson;
-import moldau.status.Amounts;
 import moldau.status.ClientCensus;
 import moldau.status.ClientUsage;
 

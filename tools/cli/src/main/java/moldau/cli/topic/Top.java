@@ -9,10 +9,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import moldau.base.Amounts;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
@@ -129,6 +129,6 @@ public final class Top {
     }
 
     private static String span(long ms) {
-        return ms < 0 ? "-" : Durations.text(ms);
+        return ms < 0 ? "-" : Amounts.span(ms);
     }
 }

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import moldau.base.Amounts;
+import moldau.base.Spelling;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
 import moldau.cli.options.Grammar;
@@ -15,7 +17,6 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
-import moldau.cli.terminal.Spelling;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -101,19 +102,16 @@ public final class Topic {
         } catch (Refused refused) {
             if (refused.code() != Errors.TOPIC_ALREADY_EXISTS || !given.has("--if-not-exists")) throw refused;
             cluster.awaitMade(name);
-            out.println(name + " already exists with " + count(cluster.topic(name).partitions().size(), "partition")
+            out.println(name + " already exists with "
+                    + Amounts.many(cluster.topic(name).partitions().size(), "partition")
                     + ", and was not changed");
             return;
         }
         // What is typed next may ask a node that has not heard of it yet.
         if (!given.has("--dry-run")) cluster.awaitMade(name);
         out.println((given.has("--dry-run") ? "would create " : "created ") + name + ": "
-                + count(made.numPartitions(), "partition") + ", "
-                + count(made.replicationFactor(), "replica"));
-    }
-
-    private static String count(int count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+                + Amounts.many(made.numPartitions(), "partition") + ", "
+                + Amounts.many(made.replicationFactor(), "replica"));
     }
 
     private static int describe(Terminal terminal, List<String> words) {
@@ -154,8 +152,8 @@ public final class Topic {
             out.println(json);
             return;
         }
-        out.println(name + ": " + count(sorted.size(), "partition") + ", "
-                + count(Topics.replicas(topic), "replica")
+        out.println(name + ": " + Amounts.many(sorted.size(), "partition") + ", "
+                + Amounts.many(Topics.replicas(topic), "replica")
                 + (topic.topicId().isZero() ? "" : ", id " + topic.topicId()));
         if (!durability.isEmpty()) out.println("durability: " + durability.getFirst().value());
         configs.forEach((key, value) -> out.println("  " + key + "=" + value));
@@ -256,7 +254,7 @@ public final class Topic {
                 if (given.has("--purge")) return TopicUndelete.purge(terminal, given, cluster, name);
                 MetadataResponse.Topic topic = cluster.topic(name);
                 int partitions = topic.partitions().size();
-                String plan = "This will delete " + name + " (" + count(partitions,
+                String plan = "This will delete " + name + " (" + Amounts.many(partitions,
                         "partition") + ") with all records.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
                 cluster.admin().deleteTopic(name);

@@ -2,10 +2,10 @@ package moldau.cli.topic;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Amounts;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
-import moldau.cli.terminal.Durations;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
@@ -57,7 +57,7 @@ final class TopicUndelete {
     }
 
     private static String span(long ms) {
-        return Durations.text(Math.max(0, ms));
+        return Amounts.span(Math.max(0, ms));
     }
 
     private static void undelete(Terminal terminal, ClusterClients cluster, String name, String id) {

@@ -1,8 +1,10 @@
-package moldau.status;
+package moldau.base;
 
+import java.util.Collection;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/// Words times, counts and sizes for sentences that people read.
+/// Words times, counts, sizes and short lists for sentences that people read.
 public final class Amounts {
 
     private static final long MINUTE_MS = 60_000;
@@ -11,6 +13,7 @@ public final class Amounts {
 
     private Amounts() {}
 
+    /// A duration in its largest unit of which it has at least two: `90 s`, `5 min`, `36 h`, `3 days`.
     public static String span(long ms) {
         if (ms < 2 * MINUTE_MS) return ms / 1_000 + " s";
         if (ms < 2 * HOUR_MS) return ms / MINUTE_MS + " min";
@@ -23,6 +26,12 @@ public final class Amounts {
 
     public static String many(long count, String what) {
         return number(count) + " " + what + (count == 1 ? "" : "s");
+    }
+
+    /// The first few names, and how many are left out: `a, b and 3 more`.
+    public static String some(Collection<?> names, int namedMax) {
+        String first = names.stream().limit(namedMax).map(String::valueOf).collect(Collectors.joining(", "));
+        return names.size() <= namedMax ? first : first + " and " + (names.size() - namedMax) + " more";
     }
 
     public static String size(long bytes) {

@@ -1,22 +1,21 @@
-package moldau.base.settings;
+package moldau.base;
 
 import java.util.Collection;
 
-/// "Did you mean": the key with the fewest letters to change.
-final class Nearest {
-    private Nearest() {}
+/// "Did you mean": the word with the fewest letters to change.
+public final class Spelling {
+    private Spelling() {}
 
-    /// @return empty if more than a third of the letters would have to change
-    static String to(String key, Collection<Setting<?>> candidates) {
-        int best = key.length() / 3 + 1;
+    /// @return empty if more than a third of the letters, rounded up, would have to change
+    public static String to(String word, Collection<String> candidates) {
+        int best = (word.length() + 2) / 3 + 1;
         String nearest = "";
-        for (Setting<?> candidate : candidates) {
-            String other = candidate.key();
-            if (Math.abs(other.length() - key.length()) >= best) continue;
-            int distance = distance(key, other);
+        for (String candidate : candidates) {
+            if (Math.abs(candidate.length() - word.length()) >= best) continue;
+            int distance = distance(word, candidate);
             if (distance < best) {
                 best = distance;
-                nearest = other;
+                nearest = candidate;
             }
         }
         return nearest;
