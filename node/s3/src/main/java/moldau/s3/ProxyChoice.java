@@ -23,6 +23,8 @@ import org.slf4j.LoggerFactory;
 
 /// Chooses the HTTP proxy for a bucket. The first of these counts: the bucket's setting, the JVM's proxy for the
 /// scheme, `HTTPS_PROXY` for `https`, and then `http.proxyHost` and `HTTP_PROXY` for either scheme.
+///
+/// Amazon's client can read these too, but it knows neither networks nor subdomains in `NO_PROXY`.
 final class ProxyChoice {
     private static final Logger LOG = LoggerFactory.getLogger(ProxyChoice.class);
     private static final Pattern URL = Pattern.compile("(?i)(?:(https?)://)?(?:([^:]*)(?::(.*))?@)?"
@@ -52,25 +54,11 @@ final class ProxyChoice {
         if (configured != null) {
             return Optional.of(new HttpProxy("http", configured.host(), configured.port(), null, null));
         }
-        String bare = bare(host);
+        String bare = host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
         if (isExempt(bare)) return selectedByJvm(scheme, bare);
         return selectedByJvm(scheme, bare)
                 .or(() -> scheme.equals("https") ? ofVariable("https_proxy") : Optional.empty())
                 .or(() -> ofProperties("http")).or(() -> ofVariable("http_proxy"));
-    }
-
-    /// Returns the route for a store that the [first choice][#of] does not reach. It leaves out `HTTPS_PROXY` and a
-    /// variable without a scheme, as version 0.8.0 does, whose installations must still reach their stores.
-    Optional<HttpProxy> spareOf(String scheme, String host) {
-        String bare = bare(host);
-        if (configured != null || isExempt(bare)) return of(scheme, host);
-        return ofProperties("http")
-                .or(() -> ofVariable("http_proxy").filter(_ -> variable("http_proxy").contains("://")))
-                .or(() -> selectedByJvm(scheme, bare));
-    }
-
-    private static String bare(String host) {
-        return host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
     }
 
     /// Returns the proxy at this address if it has a login. No other server that asks may get that.

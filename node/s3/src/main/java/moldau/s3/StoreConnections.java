@@ -11,7 +11,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import moldau.base.objectstore.ObjectStore.Bucket;
-import moldau.s3.ExchangeWithSpare.Attempt;
 import moldau.s3.ProxyChoice.HttpProxy;
 import org.apache.hc.client5.http.auth.AuthScope;
 import org.apache.hc.client5.http.auth.Credentials;
@@ -19,8 +18,6 @@ import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
 import org.apache.hc.client5.http.impl.routing.DefaultRoutePlanner;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.protocol.HttpContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
@@ -32,7 +29,6 @@ import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 /// The HTTP connections to a bucket or to its token service, with their proxy, their trusted CAs and the thread that
 /// ends silent [exchanges][Exchange].
 final class StoreConnections implements SdkHttpClient {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreConnections.class);
     private static final Duration CONNECT = Duration.ofSeconds(10);
     private static final long WATCH_MS_MAX = 1_000;
 
@@ -41,10 +37,6 @@ final class StoreConnections implements SdkHttpClient {
 
     /// The proxy of the exchange that this thread makes. Amazon's client hands nothing else to the [Routes].
     private static final ScopedValue<Optional<HttpProxy>> ROUTE = ScopedValue.newInstance();
-
-    /// The hosts that their first route has reached. An outage of their proxy is waited out, and not bypassed.
-    private final Set<String> reached = ConcurrentHashMap.newKeySet();
-    private final Set<String> reachedBySpare = ConcurrentHashMap.newKeySet();
 
     private final int silenceMs;
     private final ProxyChoice proxies;
@@ -90,30 +82,8 @@ final class StoreConnections implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest given) {
         SdkHttpRequest request = given.httpRequest();
-        String host = request.host();
-        Optional<HttpProxy> first = proxies.of(request.protocol(), host);
-        Optional<HttpProxy> spare = proxies.spareOf(request.protocol(), host);
-        if (way(first).equals(way(spare)) || reached.contains(host)) return exchange(given, first);
-        var byFirst = new Attempt(exchange(given, first), () -> reached.add(host));
-        var bySpare = new Attempt(exchange(given, spare), () -> {
-            if (!reachedBySpare.add(host)) return;
-            LOG.warn("{} does not respond{}, and is reached{}. If it needs no proxy, add it to NO_PROXY",
-                    host, way(first), spare.isEmpty() ? " directly" : way(spare));
-        });
-        boolean prefersSpare = reachedBySpare.contains(host);
-        // The caller of a conditional write must know of every attempt, because an earlier one may be in its way.
-        if (request.firstMatchingHeader("If-None-Match").isPresent()) {
-            return (prefersSpare ? bySpare : byFirst).exchange();
-        }
-        return prefersSpare ? new ExchangeWithSpare(bySpare, byFirst) : new ExchangeWithSpare(byFirst, bySpare);
-    }
-
-    private static String way(Optional<HttpProxy> proxy) {
-        return proxy.map(it -> " through the proxy " + it.host() + ":" + it.port()).orElse("");
-    }
-
-    private ExecutableHttpRequest exchange(HttpExecuteRequest given, Optional<HttpProxy> proxy) {
-        SdkHttpRequest request = given.httpRequest();
+        Optional<HttpProxy> proxy = proxies.of(request.protocol(), request.host());
+        String way = proxy.map(it -> " through the proxy " + it.host() + ":" + it.port()).orElse("");
         // Without a tunnel, the body would otherwise be sent once more after the proxy's challenge.
         HttpExecuteRequest ready = proxy.filter(it -> it.user() != null && request.protocol().equals("http"))
                 .map(it -> withLogin(given, it)).orElse(given);
@@ -122,7 +92,7 @@ final class StoreConnections implements SdkHttpClient {
 
             @Override
             public HttpExecuteResponse call() throws IOException {
-                begun = new Exchange(client, ready, silenceMs, way(proxy), underWay);
+                begun = new Exchange(client, ready, silenceMs, way, underWay);
                 return ScopedValue.where(ROUTE, proxy).call(begun::call);
             }
 

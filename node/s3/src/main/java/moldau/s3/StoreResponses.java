@@ -50,12 +50,6 @@ final class StoreResponses {
                 response.isSuccessful() || isDetour || CallPolicy.isBusy(status), null);
     }
 
-    /// Whether a response that has passed [#check] is surely the store's. An empty refusal may be a proxy's.
-    static boolean isFromStore(SdkHttpResponse response) {
-        return response.isSuccessful() || hasS3Header(response)
-                || response.firstMatchingHeader("Content-Type").orElse("").contains("xml");
-    }
-
     private static boolean confirms(SdkHttpRequest request, SdkHttpResponse response, String body) {
         return switch (request.method()) {
             // With some kinds of encryption, the tag is not the digest.

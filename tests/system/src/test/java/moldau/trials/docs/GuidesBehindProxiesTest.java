@@ -155,11 +155,10 @@ class GuidesBehindProxiesTest {
         String trusting = " KAFKA_OPTS=-Djavax.net.ssl.trustStore=" + front.certificate + list;
         String through = "NO_PROXY= no_proxy= HTTPS_PROXY=" + guarded.url();
 
-        assertFails("HTTP_PROXY= http_proxy= " + through + list, "the proxy wants a user name and password");
-        // A proxy that does not lead to the store, or that is meant for other programs, leaves the direct route.
-        reader.type("HTTP_PROXY= http_proxy= " + through + trusting);
-        reader.type("NO_PROXY= no_proxy= HTTPS_PROXY=socks5://127.0.0.1:1 HTTP_PROXY=127.0.0.1:" + FreePort.next()
-                + trusting);
+        // The store would respond without the proxy, which is nevertheless not bypassed.
+        assertFails("HTTP_PROXY= http_proxy= " + through + trusting, "the proxy wants a user name and password");
+        // A variable that is meant for other programs leaves the direct route.
+        reader.type("NO_PROXY= no_proxy= HTTP_PROXY= http_proxy= HTTPS_PROXY=socks5://127.0.0.1:1" + trusting);
         reader.type(through + " NO_PROXY=.example.com,127.0.0.0/8" + trusting);
         assertFalse(guarded.wasUsed());
         reader.type(through.replace("//", "//ann:p%40ss@") + trusting);
