@@ -6,29 +6,21 @@ import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.OidcSettings;
 import moldau.http.PublicUrl;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Reads the URL at which browsers reach the console through a reverse proxy or load balancer.
 final class ConsoleUrl {
     static final String KEY = OidcSettings.CONSOLE_URL.key();
-    private static final Logger LOG = LoggerFactory.getLogger(ConsoleUrl.class);
 
     private ConsoleUrl() {}
 
     /// Reads the URL for a console without single sign-on, where it applies only to trusted proxies.
     ///
-    /// @return null unless both are set, and the URL can be used
+    /// @return null unless both are set
+    /// @throws EndpointRefused if the URL cannot be used
     static PublicUrl ofProxy(Settings settings) {
         String text = settings.get(OidcSettings.CONSOLE_URL);
         if (text.isEmpty() || settings.get(AccessSettings.TRUSTED_PROXIES).isEmpty()) return null;
-        try {
-            return new PublicUrl(withoutPath(HttpEndpoints.address(KEY, asOrigin(text), true), text), false);
-        } catch (EndpointRefused e) {
-            // Version 0.8.0 starts with any value here, so an upgraded node must too.
-            LOG.warn("The console does not accept its public URL: {}", e.getMessage());
-            return null;
-        }
+        return new PublicUrl(withoutPath(HttpEndpoints.address(KEY, asOrigin(text), true), text), false);
     }
 
     /// Normalizes a URL to the form that browsers send in the `Origin` header.

@@ -62,7 +62,7 @@ final class HttpEndpoints implements AutoCloseable {
         ConsolePassword.check(node);
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (wanted.isEmpty()) return;
-        ConsoleSignOn.read(node);
+        if (ConsoleSignOn.read(node) == null) ConsoleUrl.ofProxy(settings);
         URI address = address(HTTP, wanted, true);
         var clients = new NodeClients(node);
         if (isEncrypted(address) && !hasCertificate(node)) {

@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConsoleSignOnTest {
     private static NodeSettings with(String key, String value) {
+        return with(Map.of(key, value));
+    }
+
+    private static NodeSettings with(Map<String, String> changes) {
         var settings = new HashMap<>(Map.of("process.roles", "broker", "node.id", "1",
                 "controller.quorum.voters", "2@127.0.0.1:9093", "controller.listener.names", "CONTROLLER",
                 "listeners", "SASL_PLAINTEXT://127.0.0.1:9092,PLAINTEXT://127.0.0.1:9094",
@@ -22,7 +26,7 @@ class ConsoleSignOnTest {
                 "sasl.enabled.mechanisms", "OAUTHBEARER"));
         settings.putAll(Map.of("moldau.oidc.issuer", "https://id.example", "moldau.oidc.client.id", "console",
                 "moldau.oidc.client.secret", "s".repeat(24), "moldau.oidc.console.url", "https://kafka.example"));
-        settings.put(key, value);
+        settings.putAll(changes);
         return ((NodeSettings.Read.Good) NodeSettings.read(settings)).node();
     }
 
@@ -51,6 +55,16 @@ class ConsoleSignOnTest {
             """)
     void settingsThatCannotWorkOrWouldExposeTokensKeepTheNodeFromStarting(String key, String value, String reason) {
         String message = assertThrows(EndpointRefused.class, () -> HttpEndpoints.check(with(key, value))).getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"https://example.com/console, must not have a path", "kafka.example, is not a valid URL"})
+    void anUnusableUrlOfAReverseProxyKeepsTheNodeFromStarting(String url, String reason) {
+        NodeSettings node = with(Map.of("moldau.oidc.client.id", "", "moldau.http.trusted.proxies", "127.0.0.1",
+                "moldau.oidc.console.url", url));
+
+        String message = assertThrows(EndpointRefused.class, () -> HttpEndpoints.check(node)).getMessage();
         assertTrue(message.contains(reason), message);
     }
 }
