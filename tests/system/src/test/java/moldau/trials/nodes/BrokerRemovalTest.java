@@ -98,7 +98,8 @@ class BrokerRemovalTest {
             assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "3", "--yes").contains("no other broker can take"));
             admin.deleteTopics(List.of("all")).all().get();
             await(() -> !admin.listTopics().names().get().contains("all"));
-            assertTrue(moldau(Exit.OK, at, "broker", "drain", "2", "--dry-run").contains("would be in fewer racks"));
+            assertTrue(moldau(Exit.FAILED, at, "broker", "drain", "2", "--yes").contains("M-2038 TOO_FEW_RACKS"));
+            moldau(Exit.OK, at, "broker", "drain", "2", "--dry-run", "--allow-fewer-racks");
             assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "2", "--yes").contains("M-2038 TOO_FEW_RACKS"));
             moldau(Exit.USAGE, at, "broker", "drain", "3", "--throttle", "0");
             assertEquals(Set.of(1, 2, 3), holders(admin));

@@ -104,7 +104,8 @@ final class Decommission {
         }
         refuseIfBlocked(plan,
                 List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
-        warnOfCompromises(plan);
+        refuseFewerRacks(plan);
+        warnOfRefills(plan);
         if (isRunning() && given.has("--dry-run")) out.println("the balancer will move nothing to broker " + broker);
         if (!given.has("--dry-run")) {
             boolean changes = !plan.moves().isEmpty() || !plan.blockedBy(Obstacle.REASSIGNING).isEmpty();
@@ -270,7 +271,7 @@ final class Decommission {
                     throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", plan.moves().getFirst().partition()
                             + " is still on broker " + broker + " after " + PLANS_MAX + " attempts");
                 }
-                if (isRemoval) refuseFewerRacks(plan);
+                refuseFewerRacks(plan);
                 moving.run(plan);
             } else if (!reassigning().isEmpty()) {
                 if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
@@ -330,27 +331,19 @@ final class Decommission {
 
     private void refuseFewerRacks(BalancePlan plan) {
         if (plan.fewerRacks().isEmpty() || given.has(FEWER_RACKS)) return;
-        throw Failure.of(Exit.FAILED, "M-2038 TOO_FEW_RACKS", fewerRacks(plan))
+        throw Failure.of(Exit.FAILED, "M-2038 TOO_FEW_RACKS", "without broker " + broker + ", "
+                        + plan.fewerRacks().size() + " partitions, such as " + plan.fewerRacks().getFirst()
+                        + ", would be in fewer racks")
                 .hint("first", "add a broker with enough disk space to the rack of broker " + broker)
                 .hint("or accept it", "add " + FEWER_RACKS);
     }
 
-    /// Warns if the plan uses fewer racks or refills a drained broker. The drain proceeds, because the broker is likely
-    /// to be stopped afterwards anyway.
-    private void warnOfCompromises(BalancePlan plan) {
-        if (!plan.fewerRacks().isEmpty() && !given.has(FEWER_RACKS)) {
-            terminal.err().println("warning " + fewerRacks(plan));
-        }
+    private void warnOfRefills(BalancePlan plan) {
         for (int drained : moves.policy().drained()) {
             if (plan.moves().stream().noneMatch(each -> each.adding().contains(drained))) continue;
             terminal.err().println("warning broker " + drained + " was drained earlier, but gets replicas again,"
                     + " because no other broker can take them");
         }
-    }
-
-    private String fewerRacks(BalancePlan plan) {
-        return "without broker " + broker + ", " + plan.fewerRacks().size() + " partitions, such as "
-                + plan.fewerRacks().getFirst() + ", would be in fewer racks";
     }
 
     private Failure unknown() {
