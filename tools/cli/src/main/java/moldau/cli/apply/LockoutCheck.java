@@ -20,7 +20,7 @@ import moldau.wire.message.DescribeClusterResponse.OwnLogin;
 /// Refuses a plan that shuts out the nodes or the last administrator, because no later run could undo it.
 ///
 /// Where [ReportedAccess] leaves that open, whoever has `ClusterAction` may be a node, and any user may be a super
-/// user. Such a suspicion is only a warning for a file without `owns`, whose harmless plans must keep working.
+/// user. Such a suspicion refuses the plan too.
 final class LockoutCheck {
     private static final String EVERYBODY = "User:*";
 
@@ -108,7 +108,7 @@ final class LockoutCheck {
 
     private void suspect(FileProblem problem) {
         // A reviewer's dry run learns less from the brokers than the real run will.
-        if (draft.owned.isDeclared() && draft.cluster.may(AclOperation.ALTER)) throw problem;
+        if (draft.cluster.may(AclOperation.ALTER)) throw problem;
         draft.warn(problem.getMessage());
     }
 

@@ -14,7 +14,7 @@ import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeClusterResponse.OwnAccess;
 import moldau.wire.message.DescribeClusterResponse.OwnLogin;
 
-/// What the brokers say about their own logins and the super users. Apache Kafka and releases up to 0.6.0 say nothing.
+/// What the brokers say about their own logins and the super users. Apache Kafka says nothing.
 ///
 /// @param isComplete whether every node has reported its principals, so that nobody else can be a node
 record ReportedAccess(List<OwnAccess> brokers, boolean isComplete) {
