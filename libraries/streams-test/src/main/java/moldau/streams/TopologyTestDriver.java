@@ -27,7 +27,6 @@ import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.metrics.InstanceMetrics;
-import moldau.streams.engine.metrics.ListedMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.engine.task.TaskEnvironment;
@@ -140,7 +139,7 @@ public class TopologyTestDriver implements Closeable {
 
     /// Returns the metrics of the task, its nodes and its stores, including the sensors that processors have added.
     public Map<MetricName, ? extends Metric> metrics() {
-        return new ListedMetrics(metrics.metrics());
+        return metrics.metrics();
     }
 
     /// Advances the wall clock, and calls the punctuators that become due.

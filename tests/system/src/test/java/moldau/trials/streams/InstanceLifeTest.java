@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
-import moldau.client.common.MetricName;
 import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
@@ -402,13 +400,11 @@ class InstanceLifeTest {
                 expected.get(each.metricName().group() + " " + each.metricName().name()))).count() == expected.size());
         var failed = (KafkaMetric) streams.metrics().values().stream()
                 .filter(each -> each.metricName().name().equals("failed-stream-threads")).findFirst().orElseThrow();
-        assertTrue(!(failed.measurable() instanceof CumulativeSum), "Micrometer would add _total to its name");
+        assertTrue(failed.measurable() instanceof CumulativeSum, "Micrometer tells a counter by its class");
         for (String name : List.of("client-state", "thread-state", "recording-level")) {
             var listed = streams.metrics().keySet().stream().filter(each -> each.name().equals(name)).toList();
             assertEquals(1, listed.size(), name);
-            var formerTags = new HashMap<>(listed.getFirst().tags());
-            assertTrue(formerTags.keySet().removeAll(List.of("process-id", "application-id")), name);
-            assertTrue(streams.metrics().containsKey(new MetricName(name, listed.getFirst().group(), "", formerTags)));
+            assertTrue(listed.getFirst().tags().containsKey("process-id"), name);
         }
         streams.close();
         assertEquals(Map.of(), streams.metrics());

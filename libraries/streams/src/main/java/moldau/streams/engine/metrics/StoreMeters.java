@@ -19,9 +19,6 @@ public final class StoreMeters implements AutoCloseable {
     /// For stores outside of a task.
     public static final StoreMeters NONE = new StoreMeters(null, null, null, null);
     private static final String GROUP = "stream-state-metrics";
-    static final String BUFFER_TAG = "in-memory-suppression-state-id";
-    /// Dashboards for release 0.6.0 use this one.
-    static final String FORMER_BUFFER_TAG = "in-memory-suppress-state-id";
 
     private final InstanceMetrics metrics;
     private final TaskMeters task;
@@ -52,8 +49,8 @@ public final class StoreMeters implements AutoCloseable {
         return scope == null ? Optional.empty() : Optional.of(group(GROUP, scope + "-state-id", store));
     }
 
-    private MetricGroup group(String name, String... tags) {
-        MetricGroup group = task.group(name, tags);
+    private MetricGroup group(String name, String tag, String value) {
+        MetricGroup group = task.group(name, tag, value);
         closing.add(group::remove);
         return group;
     }
@@ -140,14 +137,9 @@ public final class StoreMeters implements AutoCloseable {
     /// Registers the metrics of a suppression buffer, at level `DEBUG`.
     public void isBuffer() {
         if (!isDebug) return;
-        bufferCount = new RecentValues(metrics);
-        bufferBytes = new RecentValues(metrics);
-        // Micrometer exports only the one group that is listed, so that group has both tags.
-        for (MetricGroup each : List.of(group(GROUP, BUFFER_TAG, store), group(GROUP, FORMER_BUFFER_TAG, store),
-                group(GROUP, BUFFER_TAG, store, FORMER_BUFFER_TAG, store))) {
-            bufferCount.showIn(each, "suppression-buffer-count", "records held back");
-            bufferBytes.showIn(each, "suppression-buffer-size", "bytes held back");
-        }
+        MetricGroup group = group(GROUP, "in-memory-suppression-state-id", store);
+        bufferCount = new RecentValues(metrics).showIn(group, "suppression-buffer-count", "records held back");
+        bufferBytes = new RecentValues(metrics).showIn(group, "suppression-buffer-size", "bytes held back");
     }
 
     public void buffered(int count, long bytes) {

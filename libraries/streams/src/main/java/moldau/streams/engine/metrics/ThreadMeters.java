@@ -1,7 +1,6 @@
 package moldau.streams.engine.metrics;
 
 import java.util.function.BooleanSupplier;
-import java.util.List;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -47,11 +46,8 @@ public final class ThreadMeters implements AutoCloseable {
                         () -> (pollMs.sum() + commitMs.sum()) * NANOS_A_MS + restoreWaitNanos)
                 .value("thread-start-time", "When the thread was started.", () -> startedAtMs)
                 .value("state", "The state of the thread.", () -> state.get().name());
-        ofProcess = metrics.group("stream-thread-metrics", "process-id", processId, InstanceMetrics.THREAD_TAG, thread);
-        // Dashboards for release 0.6.0 read it without the process id.
-        for (MetricGroup each : List.of(ofProcess, group)) {
-            each.value("thread-state", "The state of the thread, as a number.", () -> state.get().ordinal());
-        }
+        ofProcess = metrics.group("stream-thread-metrics", "process-id", processId, InstanceMetrics.THREAD_TAG, thread)
+                .value("thread-state", "The state of the thread, as a number.", () -> state.get().ordinal());
     }
 
     private RecentValues timed(InstanceMetrics metrics, String name, String what, DoubleSupplier ageMs) {

@@ -42,7 +42,6 @@ import moldau.streams.ThreadMetadata;
 import moldau.streams.Topology;
 import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.metrics.InstanceMetrics;
-import moldau.streams.engine.metrics.ListedMetrics;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
@@ -553,7 +552,7 @@ public final class Engine {
         Map<MetricName, Metric> all = new HashMap<>(metrics.metrics());
         for (TaskLoop each : states.keySet()) each.addClientMetrics(all);
         if (application != null) all.putAll(application.globals().clientMetrics());
-        return Collections.unmodifiableMap(new ListedMetrics(all));
+        return Collections.unmodifiableMap(all);
     }
 
     /// Returns the changelog lag of each local store, by store name and partition.

@@ -13,6 +13,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.common.metrics.stats.CumulativeSum;
 import moldau.client.common.utils.AppInfoParser;
 import moldau.client.engine.metrics.MetricGroup;
 import moldau.streams.KafkaStreams;
@@ -97,11 +98,8 @@ final class InstanceOverview {
                 .value("topology-description", "What Topology.describe() says.", () -> description)
                 .value("state", "The state of the instance.", () -> state.get().name())
                 .value("alive-stream-threads", "Stream threads that are running or starting.", aliveThreads::getAsInt)
-                // As a counter, it would lose the name that release 0.6.0 has in Micrometer's Prometheus registry.
-                .gauge("failed-stream-threads", "Threads that have failed.", failedThreads::doubleValue);
-        // Dashboards for release 0.6.0 read these without the process id.
-        MetricGroup ofClient = metrics.group("stream-metrics", "client-id", clientId);
-        showNumbers(metrics, ofClient, ofClient, state);
+                // Micrometer tells a counter by this class, where the name does not.
+                .add("failed-stream-threads", "Threads that have failed.", CumulativeSum.over(failedThreads::sum));
     }
 
     /// Adds the metrics that Kafka Streams tags with the process id.
@@ -113,13 +111,8 @@ final class InstanceOverview {
         MetricGroup ofState = metrics.group(
                 "stream-metrics", "process-id", processId, "application-id", applicationId, "client-id", clientId);
         MetricGroup ofLevel = metrics.group("stream-metrics", "process-id", processId, "client-id", clientId);
-        showNumbers(metrics, ofState, ofLevel, state);
-        return () -> List.of(ofState, ofLevel).forEach(MetricGroup::remove);
-    }
-
-    private static void showNumbers(
-            InstanceMetrics metrics, MetricGroup ofState, MetricGroup ofLevel, Supplier<KafkaStreams.State> state) {
         ofState.value("client-state", "The state of the instance, as a number.", () -> state.get().ordinal());
         ofLevel.value("recording-level", "0 for INFO, 1 for DEBUG, 2 for TRACE.", () -> (int) metrics.level().id);
+        return () -> List.of(ofState, ofLevel).forEach(MetricGroup::remove);
     }
 }

@@ -26,16 +26,18 @@ class MetricSettingsTest {
     }
 
     @Test
-    void aSuppressionBufferHasKafkasTagAndTheFormerOne() {
+    void aSuppressionBufferIsReportedOnceWithKafkasTag() {
         try (InstanceMetrics metrics = InstanceMetrics.unreported(Map.of("metrics.recording.level", "DEBUG"));
                 var meters = new StoreMeters(metrics, new TaskMeters(metrics, new TaskId(0, 0)), "held", null)) {
             meters.isBuffer();
             meters.buffered(3, 99);
-            for (String tag : List.of("in-memory-suppression-state-id", "in-memory-suppress-state-id")) {
-                var name = metrics.group("stream-state-metrics", "thread-id", Thread.currentThread().getName(),
-                        "task-id", "0_0", tag, "held").name("suppression-buffer-count-max", "");
-                assertEquals(3.0, new ListedMetrics(metrics.metrics()).get(name).metricValue());
-            }
+            var name = metrics.group("stream-state-metrics", "thread-id", Thread.currentThread().getName(),
+                    "task-id", "0_0", "in-memory-suppression-state-id", "held")
+                    .name("suppression-buffer-count-max", "");
+
+            assertEquals(List.of(name),
+                    metrics.metrics().keySet().stream().filter(each -> each.name().equals(name.name())).toList());
+            assertEquals(3.0, metrics.metrics().get(name).metricValue());
         }
     }
 
