@@ -35,21 +35,10 @@ public final class ApacheLoggers {
     }
 
     public static Logger getLogger(String name) {
-        Logger own = LoggerFactory.getLogger(name);
-        if (!name.startsWith(OURS) || hasOwnLevel(own)) return own;
+        if (!name.startsWith(OURS)) return LoggerFactory.getLogger(name);
         String rest = name.substring(OURS.length());
         var start = NAMES.stream().filter(each -> rest.startsWith(each.getKey())).findFirst().orElseThrow();
         return LoggerFactory.getLogger(
                 "org.apache.kafka." + start.getValue() + rest.substring(start.getKey().length()));
-    }
-
-    /// Programs for release 0.6.0 set levels for `moldau.swap`. SLF4J shows that only as a difference from the root.
-    private static boolean hasOwnLevel(Logger logger) {
-        return !levels(logger).equals(levels(LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME)));
-    }
-
-    private static List<Boolean> levels(Logger logger) {
-        return List.of(logger.isTraceEnabled(), logger.isDebugEnabled(), logger.isInfoEnabled(), logger.isWarnEnabled(),
-                logger.isErrorEnabled());
     }
 }

@@ -61,7 +61,7 @@ class SwappedProgramTest {
                     "WARN .*clients.NetworkClient .*" + down + ".*bootstrap.servers.*",
                     "WARN .*clients.NetworkClient .*Topic misspelled does not exist.*",
                     "INFO .*ConsumerCoordinator .*Joined group g .*", "INFO .*has assigned \\[in-0].",
-                    "WARN moldau.swap.client.* Offset 1 of in-0 is out of range.* skips 9 offsets.*")) {
+                    "WARN .*consumer.internals.* Offset 1 of in-0 is out of range.* skips 9 offsets.*")) {
                 assertTrue(lines.stream().anyMatch(each -> each.matches(expected)), expected + " in " + lines);
             }
         }

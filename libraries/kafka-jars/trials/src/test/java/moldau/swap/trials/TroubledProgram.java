@@ -21,7 +21,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.slf4j.LoggerFactory;
 
 /// Meets a refused record, deleted records, a misspelled topic and a broker that is down. It prints what is logged
-/// below `org.apache.kafka`, and by one logger that has a level under its own name.
+/// below `org.apache.kafka`, and nothing else.
 final class TroubledProgram extends AppenderBase<ILoggingEvent> {
 
     private static final List<String> LINES = new CopyOnWriteArrayList<>();
@@ -40,9 +40,6 @@ final class TroubledProgram extends AppenderBase<ILoggingEvent> {
         var kafka = (Logger) LoggerFactory.getLogger("org.apache.kafka");
         kafka.setLevel(Level.INFO);
         kafka.addAppender(appender);
-        var former = (Logger) LoggerFactory.getLogger("moldau.swap.client.events.position");
-        former.setLevel(Level.TRACE);
-        former.addAppender(appender);
 
         Map<String, Object> settings = Map.of("bootstrap.servers", arguments[0]);
         try (var admin = Admin.create(settings);
