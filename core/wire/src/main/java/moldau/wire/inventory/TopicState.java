@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import moldau.base.MoldauVersion;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.mirror.TopicMirror;
 
@@ -25,26 +23,12 @@ public final class TopicState {
     private static final byte OF_TOPIC = 1;
     private static final byte DEFAULT = 5;
     private static final byte LIST = 7;
-    /// How the releases up to 0.7.0 name their software and its version.
-    private static final Pattern EARLIER_SOFTWARE = Pattern.compile("moldau-java 0\\.[0-7]\\..*");
 
     private TopicState() {}
 
     /// Whether all of this setting is state. A [ThrottleList] is shared with users.
     public static boolean has(String key) {
         return TopicMirror.isMirrorSetting(key) || key.equals(TopicMirror.MOVED_TO) || key.equals(RESTORE_FROM);
-    }
-
-    /// Whether a client is one of Moldau's commands or mirrors. Those of 0.7.0 and earlier look for the state among the
-    /// topic's own settings, and could neither compare nor fail back a topic without it.
-    public static boolean isReadBy(String clientId) {
-        return clientId.equals("moldau") || clientId.equals("moldau-mirror") || clientId.startsWith("moldau-mirror-");
-    }
-
-    /// Whether a client is of such an earlier release. Its user may have given a command another client id.
-    public static boolean isReadBy(String software, String version) {
-        // A build keeps the number of the last release until the next one is made.
-        return EARLIER_SOFTWARE.matcher(software + ' ' + version).matches() && !version.equals(MoldauVersion.NUMBER);
     }
 
     /// Returns the list of all settings of a topic as users see it. A list that has this form already stays as it is.

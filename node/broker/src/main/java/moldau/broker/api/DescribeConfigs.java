@@ -51,11 +51,9 @@ public final class DescribeConfigs implements Handler {
         ClusterImage image = images.apply(request.loop());
         ConfigLayers layers = configs.apply(request.loop()).layers(image);
         var results = new ArrayList<DescribeConfigsResponse.Resource>(body.resources().size());
-        boolean readsState = TopicState.isReadBy(request.clientId())
-                || TopicState.isReadBy(request.client().software().name(), request.client().software().version());
         for (DescribeConfigsRequest.Resource asked : body.resources()) {
             DescribeConfigsResponse.Resource result = describe(asked, body, image, layers);
-            boolean hidesState = asked.resourceType() == ConfigResource.TOPIC && wanted(asked).isEmpty() && !readsState;
+            boolean hidesState = asked.resourceType() == ConfigResource.TOPIC && wanted(asked).isEmpty();
             results.add(hidesState ? result.withConfigs(TopicState.setApart(result.configs())) : result);
         }
         responder.send(new DescribeConfigsResponse(0, results)::write);

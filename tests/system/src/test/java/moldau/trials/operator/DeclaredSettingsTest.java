@@ -135,12 +135,10 @@ class DeclaredSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"moldau", "moldau-mirror", "moldau-mirror-back"})
-    void commandsAndMirrorsOfEarlierReleasesFindTheStateWhereTheyLook(String clientId) {
-        try (Admin old = site.admin.openAnother(
+    void theClientIdsOfCommandsAndMirrorsGetTheSameList(String clientId) {
+        try (Admin named = site.admin.openAnother(
                 Map.of("bootstrap.servers", site.at(OperatedSite.OPEN_PORT), "client.id", clientId))) {
-            Map<String, String> own = DeclarativeTool.own(old.configs(Admin.TOPIC, "orders", null));
-
-            assertTrue(own.entrySet().containsAll(STATE.entrySet()), own::toString);
+            assertEquals(listed("orders"), named.configs(Admin.TOPIC, "orders", null));
         }
     }
 
