@@ -15,6 +15,7 @@ refuse_values() {
     refused "$words" helm template moldau "$CHART" --set "$values"
   done <<'END'
 replica=4                             'replica' not allowed
+hooks=null                            missing property 'hooks'
 controllers=2                         must be odd
 replicas=2                            controllers each need a pod
 replicationFactor=4                   no topic could be created
@@ -81,15 +82,13 @@ render_hooks() {
     <<< '{podAnnotations: {mesh: "on", team: shop}, hooks: {podAnnotations: {mesh: "off"}}}'
   hooks_have '"app.kubernetes.io/name":"moldau","mesh":"off","team":"shop"}' \
     <<< '{podLabels: {mesh: "on", team: shop}, hooks: {podLabels: {mesh: "off"}}}'
-  # After `helm upgrade --reuse-values` from an earlier chart, this value is missing.
-  hooks_have 'priorityClassName: "high"' <<< '{priorityClassName: high, hooks: null}'
+  hooks_have 'priorityClassName: "high"' <<< '{priorityClassName: high}'
   step "the Jobs follow their own values, and those of the nodes that cannot stall them"
 }
 
 render_tables() {
   local line render=(helm template moldau "$CHART" --api-versions monitoring.coreos.com/v1)
   local lake=(--set 'tables.lake.topics={orders}' --set tables.lake.place=s3://lake)
-  # The values of an older chart lack `tables` altogether.
   for line in tables=null tables.lake=null; do
     "${render[@]}" --set $line > "$WORK/rendered"
     ! grep table-writer "$WORK/rendered" || fail "there is a writer in spite of $line"

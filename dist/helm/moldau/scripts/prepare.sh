@@ -34,7 +34,6 @@ fi
 
 options=()
 [ -z "$CLUSTER_ID" ] || options+=(--cluster-id "$CLUSTER_ID")
-[ -z "${FORMER_CLUSTER_ID:-}" ] || options+=(--former-cluster-id "$FORMER_CLUSTER_ID")
 ((id > 0)) || options+=(--founder "$POD_DOMAIN")
 [ -z "$RACK_LABEL" ] || options+=(--rack-label "$RACK_LABEL" --api-credentials /etc/moldau/api)
 [ ! -e /etc/moldau/tls/tls.crt ] || options+=(--certificate /etc/moldau/tls/tls.crt)

@@ -51,30 +51,27 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
   {{- fail "serviceMonitor.enabled needs the Prometheus Operator; give `helm template` the option --api-versions monitoring.coreos.com/v1" -}}
 {{- end -}}
 {{- range $label, $_ := include "moldau.selector" . | fromYaml -}}
-  {{- if or (hasKey $.Values.podLabels $label) (hasKey (($.Values.hooks).podLabels | default dict) $label) -}}
+  {{- if or (hasKey $.Values.podLabels $label) (hasKey ($.Values.hooks.podLabels | default dict) $label) -}}
     {{- fail (printf "podLabels cannot set %s, by which the Services find the pods" $label) -}}
   {{- end -}}
 {{- end -}}
 {{- end -}}
 
-{{/* After `helm upgrade --reuse-values` from an older chart, these values are missing. */}}
 {{- define "moldau.checkConsole" -}}
-{{- $console := .Values.console | default dict -}}
-{{- $signOn := .Values.signOn | default dict -}}
+{{- $console := .Values.console -}}
+{{- $signOn := .Values.signOn -}}
 {{- if and $console.enabled (not .Values.users.secretName) -}}
   {{- fail "console.enabled needs users.secretName, or anyone who reaches the Service could read and delete all data" -}}
-{{- else if and ($console.ingress).host (not $console.enabled) -}}
+{{- else if and $console.ingress.host (not $console.enabled) -}}
   {{- fail "console.ingress.host needs console.enabled" -}}
 {{- else if and $signOn.clientId (not (and $signOn.issuer $signOn.secretName)) -}}
   {{- fail "signOn.clientId needs signOn.issuer, and signOn.secretName with the client's secret" -}}
-{{- else if and $signOn.clientId (not (or $signOn.consoleUrl ($console.ingress).host)) -}}
+{{- else if and $signOn.clientId (not (or $signOn.consoleUrl $console.ingress.host)) -}}
   {{- fail "signOn.clientId needs console.ingress.host or signOn.consoleUrl, to which the provider sends browsers back" -}}
 {{- else if and $signOn.issuer (not $signOn.audience) -}}
   {{- fail "signOn.issuer needs signOn.audience, or tokens for other services would be accepted" -}}
 {{- else if and $signOn.issuer (not .Values.users.secretName) -}}
   {{- fail "signOn.issuer needs users.secretName, which turns on authentication and ACLs" -}}
-{{- else if and (.Values.audit).enabled (not (and .Values.audit.fileMiB .Values.audit.files (hasKey .Values.audit "required"))) -}}
-  {{- fail "audit lacks its default values: upgrade with --reset-then-reuse-values instead of --reuse-values" -}}
 {{- end -}}
 {{- end -}}
 
@@ -137,7 +134,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
     {{- end -}}
   {{- end -}}
 {{- end -}}
-{{- with $name := (.Values.signOn).secretName -}}
+{{- with $name := .Values.signOn.secretName -}}
   {{- with $secret := lookup "v1" "Secret" $.Release.Namespace $name -}}
     {{- if lt (dig "data" "client-secret" "" $secret | b64dec | trim | len) 24 -}}
       {{- fail (printf "signOn.secretName names the Secret %s, which needs the key client-secret with at least 24 characters" $name) -}}
@@ -187,7 +184,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 
 {{/* A node refuses by itself to take a new cluster id beside its former controllers. */}}
 {{- define "moldau.checkRestore" -}}
-{{- with (.Values.restore).inPlace -}}
+{{- with .Values.restore.inPlace -}}
   {{- $installed := lookup "apps/v1" "StatefulSet" $.Release.Namespace (include "moldau.name" $) -}}
   {{- if and (dig "status" "readyReplicas" 0 $installed) (ne . (dig "metadata" "annotations" "moldau.dev/restored-in-place" "" $installed)) -}}
     {{- fail "restore.inPlace is for a cluster whose pods have all stopped: uninstall the release, and replace its claims" -}}

@@ -18,10 +18,10 @@
 {{- end -}}
 
 {{/*
-The cluster id of an installation by chart 0.4.0, which derived it from the names. Without the value clusterId, the first
-pod of a new cluster draws one, and it lives in the volumes.
+What installations record as their fixed clusterId. Without that value, it is a digest of the names, which a pod never
+gets: the first pod of a new cluster draws an id, and it lives in the volumes.
 */}}
-{{- define "moldau.formerClusterId" -}}
+{{- define "moldau.recordedClusterId" -}}
 {{- $digest := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum -}}
 {{- .Values.clusterId | default (printf "%sA" (trunc 21 $digest)) -}}
 {{- end -}}
@@ -111,7 +111,7 @@ the quota may have no room for another pod of a node's size.
     {{- end -}}
   {{- end -}}
 {{- end -}}
-{{- (.Values.hooks).resources | default $found | toJson -}}
+{{- .Values.hooks.resources | default $found | toJson -}}
 {{- end -}}
 
 {{/*
@@ -127,7 +127,7 @@ If no pod becomes ready, Kubernetes does not replace the old ones.
 {{/* The values that a running cluster cannot take up. _checks.tpl compares them with those of the installation. */}}
 {{- define "moldau.fixed" -}}
 controllers: {{ .Values.controllers | quote }}
-clusterId: {{ include "moldau.formerClusterId" . | quote }}
+clusterId: {{ include "moldau.recordedClusterId" . | quote }}
 clusterDomain: {{ .Values.clusterDomain | quote }}
 minInSyncReplicas: {{ .Values.minInSyncReplicas | quote }}
 tls: {{ empty .Values.tls.secretName | ternary "off" "on" | quote }}

@@ -56,21 +56,21 @@ ssl.truststore.location=/etc/moldau/tls/ca.crt
 listener.name.internal.ssl.client.auth=required
 {{- end }}
 {{- if .Values.users.secretName }}
-sasl.enabled.mechanisms=SCRAM-SHA-512{{ if (.Values.signOn).issuer }},OAUTHBEARER{{ end }}
+sasl.enabled.mechanisms=SCRAM-SHA-512{{ if .Values.signOn.issuer }},OAUTHBEARER{{ end }}
 authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer
 super.users={{ range $i, $user := .Values.users.superUsers }}{{ if $i }};{{ end }}User:{{ $user }}{{ end }}
 {{- end }}
-{{- if (.Values.console).enabled }}
+{{- if .Values.console.enabled }}
 # On all addresses, because `kubectl port-forward` comes by the pod's loopback address.
 moldau.http.listeners=https://0.0.0.0:9080
 {{- end }}
-{{- with (.Values.console).trustedProxies }}
+{{- with .Values.console.trustedProxies }}
 moldau.http.trusted.proxies={{ join "," . }}
 {{- end }}
-{{- if (.Values.signOn).issuer }}
+{{- if .Values.signOn.issuer }}
 {{ include "moldau.properties" (list "" (include "moldau.signOnSettings" . | fromYaml)) | trim }}
 {{- end }}
-{{- if (.Values.audit).enabled }}
+{{- if .Values.audit.enabled }}
 moldau.audit.dir=/var/lib/kafka/data/audit
 moldau.audit.file.bytes={{ mul .Values.audit.fileMiB 1048576 }}
 moldau.audit.files={{ int .Values.audit.files }}
@@ -95,7 +95,7 @@ moldau.oidc.truststore.location: /etc/moldau/provider/ca.crt
 moldau.oidc.client.id: {{ toJson .clientId }}
 moldau.oidc.scope: {{ toJson .scope }}
 moldau.oidc.parameters: {{ toJson .parameters }}
-moldau.oidc.console.url: {{ .consoleUrl | default (print "https://" (($.Values.console).ingress).host) | toJson }}
+moldau.oidc.console.url: {{ .consoleUrl | default (print "https://" $.Values.console.ingress.host) | toJson }}
 {{- end }}
 {{- end -}}
 {{- end -}}

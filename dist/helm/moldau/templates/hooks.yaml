@@ -4,10 +4,10 @@ ConfigMap can be older than they are, or missing.
 */ -}}
 {{- $name := include "moldau.name" . -}}
 {{- $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-upgrade,post-rollback" -}}
-{{- if or .Values.users.secretName (.Values.apply).configMapName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
+{{- if or .Values.users.secretName .Values.apply.configMapName }}{{ $_ := set $events "after" (print "post-install," $events.after) }}{{ end -}}
 {{- range $step, $when := $events }}
 {{- with $ }}
-{{- $applies := and (.Values.apply).configMapName (eq $step "after") }}
+{{- $applies := and .Values.apply.configMapName (eq $step "after") }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -28,7 +28,7 @@ spec:
   template:
     metadata:
       {{- $labels := include "moldau.labels" . | fromYaml | merge (dict "app.kubernetes.io/component" "hook") }}
-      {{- $own := .Values.hooks | default dict }}
+      {{- $own := .Values.hooks }}
       labels: {{ mergeOverwrite (dict) .Values.podLabels ($own.podLabels | default dict) $labels | toJson }}
       # Any of the nodes' annotations could add a sidecar, beside which a Job would never end.
       annotations: {{ $own.podAnnotations | default dict | toJson }}

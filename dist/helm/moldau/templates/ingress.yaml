@@ -1,4 +1,4 @@
-{{- if ((.Values.console).ingress).host }}
+{{- if .Values.console.ingress.host }}
 {{- $ingress := .Values.console.ingress -}}
 apiVersion: networking.k8s.io/v1
 kind: Ingress

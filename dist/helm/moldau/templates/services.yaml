@@ -13,7 +13,7 @@ spec:
     {{- if .Values.schemaRegistry.enabled }}
     - {name: registry, port: 8081, targetPort: registry}
     {{- end }}
-    {{- if (.Values.console).enabled }}
+    {{- if .Values.console.enabled }}
     - {name: https-console, port: 9080, targetPort: console, appProtocol: https}
     {{- end }}
 ---

@@ -11,7 +11,7 @@ metadata:
   labels: {{- include "moldau.labels" . | nindent 4 }}
   annotations:
     moldau.dev/fixed-values: {{ include "moldau.fixed" . | fromYaml | toJson | quote }}
-    {{- with (.Values.restore).inPlace }}
+    {{- with .Values.restore.inPlace }}
     moldau.dev/restored-in-place: {{ quote . }}
     {{- end }}
 spec:
@@ -82,7 +82,7 @@ spec:
             {{- if .Values.schemaRegistry.enabled }}
             - {name: registry, containerPort: 8081}
             {{- end }}
-            {{- if (.Values.console).enabled }}
+            {{- if .Values.console.enabled }}
             - {name: console, containerPort: 9080}
             {{- end }}
           # /live depends on no other node. /health would restart every pod when the quorum is lost.
@@ -116,7 +116,7 @@ spec:
         {{- if $hasTls }}
         - {name: tls, secret: {secretName: {{ quote .Values.tls.secretName }}}}
         {{- end }}
-        {{- with (.Values.signOn).caSecretName }}
+        {{- with .Values.signOn.caSecretName }}
         - {name: provider, secret: {secretName: {{ quote . }}, items: [{key: ca.crt, path: ca.crt}]}}
         {{- end }}
         {{- if .Values.racks.nodeLabel }}
@@ -151,22 +151,21 @@ env:
   - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
   - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
   - {name: POD_DOMAIN, value: {{ include "moldau.domain" . | quote }}}
-  - {name: CLUSTER_ID, value: {{ (.Values.restore).newClusterId | default .Values.clusterId | quote }}}
-  {{- with (.Values.restore).newClusterId }}
+  - {name: CLUSTER_ID, value: {{ .Values.restore.newClusterId | default .Values.clusterId | quote }}}
+  {{- with .Values.restore.newClusterId }}
   - {name: RESTORE_AS, value: {{ quote . }}}
   - {name: HAS_OWN_REMOTE_STORAGE, value: {{ empty $.Values.restore.ownRemoteStorage | ternary "" "yes" | quote }}}
   {{- end }}
-  {{- with (.Values.restore).inPlace }}
+  {{- with .Values.restore.inPlace }}
   - {name: RESTORE_IN_PLACE, value: {{ quote . }}}
   {{- end }}
-  - {name: FORMER_CLUSTER_ID, value: {{ include "moldau.formerClusterId" . | quote }}}
   - {name: CONTROLLERS, value: {{ quote .Values.controllers }}}
   - {name: RACK_LABEL, value: {{ quote .Values.racks.nodeLabel }}}
   - {name: EXTERNAL_DOMAIN, value: {{ quote .Values.external.domain }}}
   {{- if .Values.schemaRegistry.enabled }}
   - {name: REGISTRY_SCHEME, value: {{ empty .Values.users.secretName | ternary "http" "https" }}}
   {{- end }}
-  {{- with (.Values.signOn).secretName }}
+  {{- with .Values.signOn.secretName }}
   - {name: KAFKA_MOLDAU_OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: client-secret}}}
   {{- end }}
   {{- range .Values.extraEnv }}
@@ -180,7 +179,7 @@ volumeMounts:
   {{- if .Values.tls.secretName }}
   - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
   {{- end }}
-  {{- if (.Values.signOn).caSecretName }}
+  {{- if .Values.signOn.caSecretName }}
   - {name: provider, mountPath: /etc/moldau/provider, readOnly: true}
   {{- end }}
   {{- range .Values.extraVolumeMounts }}

@@ -18,9 +18,7 @@ import moldau.base.os.OsWeb;
 import moldau.cli.pod.Founding.Metadata;
 
 /// Queries the other pods on their metrics port, which needs no authentication and no quorum.
-///
-/// @param formerId the cluster id to assume for older releases without `/cluster-id`; null if it is not known
-record OtherPods(int port, String formerId) {
+record OtherPods(int port) {
     static final String LOG_END = "kafka_server_raftmetrics_log_end_offset ";
 
     private static final int TIMEOUT_MS = 5_000;
@@ -40,11 +38,8 @@ record OtherPods(int port, String formerId) {
     /// Returns null if no node runs there.
     String clusterId(String host) {
         try {
-            return get(host, "/cluster-id", (status, body) -> switch (status) {
-                case 200 -> lines(body).findFirst().filter(id -> !id.isBlank()).orElse(null);
-                case 404 -> formerId;
-                default -> null;
-            });
+            return get(host, "/cluster-id", (status, body) -> status != 200 ? null
+                    : lines(body).findFirst().filter(id -> !id.isBlank()).orElse(null));
         } catch (WebFault | UncheckedIOException | URISyntaxException _) {
             return null;
         }

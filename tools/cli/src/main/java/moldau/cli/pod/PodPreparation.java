@@ -38,7 +38,6 @@ public final class PodPreparation {
         Arguments given = new Grammar("moldau prepare-pod FILE")
                 .value("--cluster-id", "id", "the cluster that an empty volume is formatted for (default: that of the"
                         + " running controllers, or a new one)")
-                .value("--former-cluster-id", "id", "the cluster of controllers that are too old to tell theirs")
                 .value("--rack-label", "label", "take broker.rack from this label of the Kubernetes node NODE_NAME")
                 .value("--api-credentials", "directory", "holds token and ca.crt for the Kubernetes API")
                 .value("--certificate", "file", "the certificate that all nodes share")
@@ -59,7 +58,7 @@ public final class PodPreparation {
                     given.get("--rack-label", "")));
         }
         URI metrics = URI.create(node.settings().given().get("moldau.metrics.listeners"));
-        var pods = new OtherPods(metrics.getPort(), given.get("--cluster-id", given.get("--former-cluster-id", null)));
+        var pods = new OtherPods(metrics.getPort());
         var ids = new ClusterIds(otherControllers(node), pods::clusterId);
         Path meta = Path.of(node.metadataLogDir(), MetaProperties.FILE.text());
         if (Files.notExists(meta)) {

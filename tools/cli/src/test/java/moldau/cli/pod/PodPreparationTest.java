@@ -75,7 +75,7 @@ class PodPreparationTest {
     @Test
     void aPodThatWaitsForTheIdSaysThatItHasNoMetadataAndNoId() {
         try (var sign = new EmptyVolumeResponder("127.0.0.1", 0)) {
-            var pods = new OtherPods(sign.port(), "former");
+            var pods = new OtherPods(sign.port());
 
             assertEquals(Metadata.NONE, pods.metadata("127.0.0.1"));
             assertNull(pods.clusterId("127.0.0.1"));
