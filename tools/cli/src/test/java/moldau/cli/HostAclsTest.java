@@ -99,9 +99,11 @@ class HostAclsTest {
 
     @Test
     void aHostNameIsRefused() {
-        Said said = acl("grant cid read topic orders --deny --host app.example");
-        assertEquals(Exit.USAGE, said.exit());
-        assertTrue(said.err().contains("matches no client"), said.toString());
+        for (String permission : List.of("", " --deny")) {
+            Said said = acl("grant cid read topic orders --host app.example" + permission);
+            assertEquals(Exit.USAGE, said.exit());
+            assertTrue(said.err().contains("matches no client"), said.toString());
+        }
         assertEquals("", acl("grant cid read topic orders --host 10.0.0.1").err());
     }
 }

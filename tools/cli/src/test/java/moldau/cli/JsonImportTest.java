@@ -121,8 +121,13 @@ class JsonImportTest extends CommandsOnNode {
         fill("stamped", "");
 
         assertSays(Exit.OK, "looks like seconds", say("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n"));
-        assertSays(Exit.OK, "looks like seconds",
+        assertSays(Exit.USAGE, "looks like seconds",
                 say("", "group", "reset", "billing", "--topic", "stamped", "--to", "@1772618400", "--yes"));
-        assertSays(Exit.OK, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
+        assertSays(Exit.USAGE, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
+        assertSays(Exit.USAGE, "looks like seconds", say("", "topic", "trim", "stamped", "--before", "@1772618400"));
+        assertSays(Exit.USAGE, "looks like microseconds",
+                say("", "topic", "trim", "stamped", "--before", "@1772618400000000", "--yes"));
+        assertSays(Exit.USAGE, "looks like seconds", say("", "restore", "backups", "--until", "1772618400"));
+        assertEquals("a\n", ok("", "consume", "stamped", "-o", "@1970-01-21T12:00Z", "--exit"));
     }
 }

@@ -15,7 +15,6 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -99,9 +98,7 @@ public final class AclCommand {
 
     private static void checkCanMatch(Terminal terminal, Admin admin, Acl acl) {
         AclFlaws.of(admin).find(acl.principal(), acl.host()).ifPresent(flaw -> {
-            // A client soon notices a missing permission, but nobody notices a missing denial.
-            boolean pretendsToProtect = flaw.isCertain() && acl.permissionType() == AclPermission.DENY.code();
-            if (pretendsToProtect && !ScriptRelease.UP_TO_0_5.isNamedIn(terminal)) throw Failure.usage(flaw.text());
+            if (flaw.isCertain()) throw Failure.usage(flaw.text());
             terminal.err().println("warning " + flaw.text());
         });
         AclFlaws.ofName(acl.resourceType(), acl.patternType(), acl.resourceName())

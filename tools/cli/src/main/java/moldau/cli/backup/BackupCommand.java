@@ -16,7 +16,6 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.cli.terminal.ProgressLine;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -122,7 +121,7 @@ public final class BackupCommand {
                     it.isEncrypted() ? Printable.escape(it.keyPair()) : "-");
         }
         if (!isJson) table.print(terminal.out());
-        if (unread == 0 || ScriptRelease.UP_TO_0_5.isNamedIn(terminal)) return;
+        if (unread == 0) return;
         throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED",
                 "the list lacks " + Amounts.many(unread, "backup") + " that cannot be read");
     }

@@ -51,10 +51,10 @@ public final class RestoreCommand {
                 given.has("--replicas") ? given.small("--replicas", 1) : -1, given.pairs("--config"),
                 given.has("--skip-existing"), given.has("--cluster-state"), given.has("--skip-damaged"));
         if (given.has("--replicas") && options.replicas() < 1) throw given.grammar().misused("-r must be at least 1");
-        if (given.has("--until")) Span.warnOfUnit(terminal, untilMs(given));
+        Long untilMs = given.has("--until") ? untilMs(given) : null;
         return Location.read(terminal, given, store -> {
             Pattern topics = Location.pattern(given, "--topics");
-            RestorePlan whole = given.has("--until") ? RestorePlan.until(store, untilMs(given), topics)
+            RestorePlan whole = untilMs != null ? RestorePlan.until(store, untilMs, topics)
                     : given.has("--backup") ? RestorePlan.of(store, given.get("--backup", null))
                     : RestorePlan.newest(store, topics);
             RestorePlan plan = given.has("--topics") ? whole.only(topics) : whole;

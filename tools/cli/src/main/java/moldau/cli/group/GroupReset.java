@@ -33,7 +33,7 @@ final class GroupReset {
                 .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a group");
-        Target target = target(terminal, given);
+        Target target = target(given);
         var scope = new ResetScope(given.all("--topic"), partitionNumbers(given));
         return Session.run(terminal, given, null, cluster -> {
             OffsetPlan plan = plan(given, cluster.admin(), name, scope, target);
@@ -46,12 +46,11 @@ final class GroupReset {
         });
     }
 
-    private static Target target(Terminal terminal, Arguments given) {
+    private static Target target(Arguments given) {
         given.exclude("--to", "--by");
         if (given.has("--by")) return new Target.Shift(given.number("--by", 0));
         if (!given.has("--to")) throw given.grammar().misused("--by or --to is required");
         Span span = Span.parse(given.get("--to", ""), System.currentTimeMillis(), given.grammar());
-        span.warnOfUnits(terminal);
         if (span.to() != null) throw given.grammar().misused("--to takes one offset or time, not a range");
         return switch (span.from()) {
             case Span.Point.Start(long plus) -> new Target.AfterStart(plus);

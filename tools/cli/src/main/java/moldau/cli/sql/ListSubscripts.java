@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import moldau.cli.terminal.ScriptRelease;
 
 /// Tracks a query's list subscripts. DuckDB indexes lists from 1 and JSON arrays from 0, and in release 0.5.0 lists
 /// were JSON. A query counts as zero-based if it uses `[0]`, which is always null in a list, or passes an element to a

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
 import moldau.registry.format.NamedRecord;
 import moldau.registry.format.ParsedSchema;

@@ -11,7 +11,6 @@ import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Terminal;
 
 /// `moldau sql QUERY`. This class names nothing of DuckDB, so that its help works where DuckDB is not installed.

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
 import moldau.registry.record.CsvColumns;
 import tools.jackson.core.JsonParser;

@@ -15,7 +15,6 @@ import moldau.base.Printable;
 import moldau.base.Spelling;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.TypeNames;
 
 /// Runs one query over the topics that it names, and repeats it until no record has required a wider column type. The

@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.ReadAsOptions;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;

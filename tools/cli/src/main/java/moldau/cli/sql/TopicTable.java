@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.registry.format.DataType;
 import moldau.registry.json.FieldSelection;
 import org.duckdb.DuckDBFunctions;

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import moldau.cli.terminal.ScriptRelease;
 
 /// How a query gives types to the fields. If the query does not bind, [TopicQuery] looks at the records more closely.
 final class Typing {

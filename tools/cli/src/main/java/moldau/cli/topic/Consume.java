@@ -12,7 +12,6 @@ import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Output;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
@@ -56,7 +55,6 @@ public final class Consume {
                 .flag("--committed", "read only committed records (isolation.level=read_committed), as -o csv does")), words);
         if (given == null) return Exit.OK;
         check(given);
-        span(given).warnOfUnits(terminal);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
         if (given.has("--partition") && wanted.only() == null) {
             throw given.grammar().misused("-p can be used with only one topic");
@@ -139,8 +137,7 @@ public final class Consume {
         boolean hasEnd = span.to() != null || given.has("--exit");
         reading.resetsByItself = hasEnd && !cluster.settings().containsKey(OFFSET_RESET);
         // The settings file may be an application's, and a look at some records must not move that application's group.
-        boolean commits = given.pairs("-X").containsKey("group.id")
-                || ScriptRelease.UP_TO_0_5.isNamedIn(reading.terminal);
+        boolean commits = given.pairs("-X").containsKey("group.id");
         if (!commits) settings.put("enable.auto.commit", "false");
         cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
         try (Consumer consumer = cluster.consumer(settings);

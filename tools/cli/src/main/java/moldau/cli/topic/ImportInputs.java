@@ -18,8 +18,6 @@ import moldau.cli.json.JsonStart;
 import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Lines;
-import moldau.cli.terminal.ScriptRelease;
-import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.RecordImport.Input;
 import moldau.cli.topic.RecordImport.Row;
 import moldau.client.Event;
@@ -36,8 +34,6 @@ final class ImportInputs {
     private final JsonOptions json;
     private final InputFiles files;
     private final LineEvents lines;
-    /// Releases up to 0.5.0 sent a file of indented JSON line by line.
-    private final boolean recognizesJson;
 
     @FunctionalInterface
     private interface Rows {
@@ -55,14 +51,12 @@ final class ImportInputs {
         }
     }
 
-    ImportInputs(
-            Terminal terminal, Arguments given, CsvOptions csv, JsonOptions json, InputFiles files, LineEvents lines) {
+    ImportInputs(Arguments given, CsvOptions csv, JsonOptions json, InputFiles files, LineEvents lines) {
         this.given = given;
         this.csv = csv;
         this.json = json;
         this.files = files;
         this.lines = lines;
-        this.recognizesJson = !ScriptRelease.UP_TO_0_5.isNamedIn(terminal);
     }
 
     /// Refuses the files that would be cut at line breaks although they are no text. Nothing is written by then.
@@ -103,8 +97,7 @@ final class ImportInputs {
         // Do not look ahead in standard input, because an empty line is a tombstone that must be sent without delay.
         if (name == null && given.has("--tombstone")) return false;
         if (needsObjects) return files.start(name) != JsonStart.OTHER;
-        return recognizesJson && name != null && JSON_NAME.matcher(name).matches()
-                && files.start(name) == JsonStart.INDENTED;
+        return name != null && JSON_NAME.matcher(name).matches() && files.start(name) == JsonStart.INDENTED;
     }
 
     private Map<String, FieldType> schemaFields() {

@@ -36,11 +36,8 @@ record ImportJournal(Path file) {
     static ImportJournal of(Terminal terminal, String topicId, long first, long second) {
         String state = terminal.environment().getOrDefault("XDG_STATE_HOME", "");
         if (!state.isEmpty()) return in(Path.of(state), topicId, first, second);
-        // Releases up to 0.6.0 left their journals in the account's home, whatever HOME said.
-        ImportJournal ofAccount = in(Path.of(System.getProperty("user.home"), STATE), topicId, first, second);
         String home = terminal.environment().getOrDefault("HOME", "");
-        return home.isEmpty() || Files.exists(ofAccount.file) ? ofAccount
-                : in(Path.of(home, STATE), topicId, first, second);
+        return in(Path.of(home.isEmpty() ? System.getProperty("user.home") : home, STATE), topicId, first, second);
     }
 
     private static ImportJournal in(Path state, String topicId, long first, long second) {

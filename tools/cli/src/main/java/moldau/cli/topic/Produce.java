@@ -79,7 +79,7 @@ public final class Produce {
                     () -> TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
             var placing = new PlacingProducer(terminal, given, cluster, producer);
             LineEvents lines = LineEvents.of(terminal, options, encodings, parting, placing);
-            var inputs = new ImportInputs(terminal, given, csv, json, opened, lines);
+            var inputs = new ImportInputs(given, csv, json, opened, lines);
             List<String> names = files.isEmpty() ? Collections.singletonList(null) : files;
             inputs.refuseBinary(files);
             if (inputs.isImport(names)) {

@@ -60,7 +60,6 @@ public final class ReplayCommand {
         for (String each : List.of(ReadAsOptions.KEY, ReadAsOptions.VALUE)) given.require(each, "--where");
         if (given.get("--where", "all").isBlank()) throw given.grammar().misused("--where needs a condition");
         Span span = Span.parse(given.get("--offset", "start"), System.currentTimeMillis(), given.grammar());
-        span.refuseDoubtfulUnits();
         return Session.run(terminal, given, topic, cluster -> {
             try {
                 return replay(terminal, given, cluster, topic, span);

@@ -6,7 +6,6 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -95,7 +94,7 @@ public record Span(Point from, Point to) {
             if (ms < 0) throw new NumberFormatException(text);
             return nowMs - ms;
         }
-        if (text.chars().allMatch(Character::isDigit)) return Long.parseLong(text);
+        if (text.chars().allMatch(Character::isDigit)) return milliseconds(Long.parseLong(text));
         int ofDay = text.indexOf('T');
         if (ofDay > 0 && (text.endsWith("Z") || text.indexOf('+', ofDay) > 0 || text.indexOf('-', ofDay) > 0)) {
             return ZonedDateTime.parse(text).toInstant().toEpochMilli();
@@ -105,26 +104,11 @@ public record Span(Point from, Point to) {
         return at.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
     }
 
-    /// Says why a time was probably not meant as milliseconds, as when it comes from `date +%s`; null if nothing
-    /// suggests that.
-    private static String doubtAbout(long timeMs) {
-        String doubt = EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(timeMs));
-        return doubt == null ? null : "the time " + doubt + "; write milliseconds, or a time such as 2026-11-01T08:00Z";
-    }
-
-    public static void warnOfUnit(Terminal terminal, long timeMs) {
-        if (doubtAbout(timeMs) instanceof String doubt) terminal.err().println("warning " + doubt);
-    }
-
-    void refuseDoubtfulUnits() {
-        for (Point each : Arrays.asList(from, to)) {
-            if (each instanceof Point.Time(long ms) && doubtAbout(ms) instanceof String why) throw Failure.usage(why);
-        }
-    }
-
-    public void warnOfUnits(Terminal terminal) {
-        if (from instanceof Point.Time(long timeMs)) warnOfUnit(terminal, timeMs);
-        if (to instanceof Point.Time(long timeMs)) warnOfUnit(terminal, timeMs);
+    /// Refuses a number that was probably not meant as milliseconds, as when it comes from `date +%s`.
+    private static long milliseconds(long number) {
+        String doubt = EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(number));
+        if (doubt == null) return number;
+        throw Failure.usage("the time " + doubt + "; write milliseconds, or a time such as 2026-11-01T08:00Z");
     }
 
     /// The offsets that a point means now.

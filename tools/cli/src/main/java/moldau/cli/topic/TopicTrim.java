@@ -8,7 +8,6 @@ import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
-import moldau.cli.terminal.ScriptRelease;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
@@ -32,10 +31,6 @@ final class TopicTrim {
         String name = given.onlyWord("the name of a topic");
         if (!given.has("--before")) throw given.grammar().misused("--before is required");
         Span span = Span.parse(given.get("--before", ""), System.currentTimeMillis(), given.grammar());
-        // Microseconds lie after every record, so they would delete them all.
-        boolean isAhead = span.from() instanceof Span.Point.Time(long ms) && ms > System.currentTimeMillis();
-        if (isAhead && !ScriptRelease.UP_TO_0_5.isNamedIn(terminal)) span.refuseDoubtfulUnits();
-        span.warnOfUnits(terminal);
         if (span.to() != null) throw given.grammar().misused("--before takes one offset or time, not a range");
         return Session.run(terminal, given, name, cluster -> trim(terminal, given, cluster, name, span.from()));
     }
