@@ -56,11 +56,6 @@ sections:
         apache: It matches these ACLs with nobody. Its brokers cannot join while one of them denies.
         older: The same.
         downgrade: Replace ACLs for groups with ACLs for users.
-      - names: [moldau.fast.failover 1]
-        since: 0.5.0
-        purpose: The broker takes part in fast failover without pins. Only 0.5.0 lists it.
-        apache: It keeps Kafka's timeouts.
-        older: The same.
       - names: [moldau.leader.pins 1]
         code: [moldau.leader.pins, moldau.leader.pins 1]
         since: 0.6.0

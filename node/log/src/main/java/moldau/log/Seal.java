@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 ///
 /// A seal is the name of an empty file, `moldau-seal-BASE-END-BYTES-CHECKSUM[-TIMESTAMP].deleted`. It needs no block on
 /// a full disk and no fsync of its own: it is deleted before its segment changes, and a crash keeps the changes of a
-/// directory in order. Apache Kafka and Moldau up to 0.5.0 change segments without knowing of seals. The suffix makes
-/// them delete all seals when they start, so a seal that exists is never out of date.
+/// directory in order. Apache Kafka changes segments without knowing of seals. The suffix makes
+/// it delete all seals when it starts, so a seal that exists is never out of date.
 ///
 /// @param end the base offset of the next segment; `base` for the active segment, whose size is not noted
 /// @param bytes the size of the `.log` file, or [#LOST]

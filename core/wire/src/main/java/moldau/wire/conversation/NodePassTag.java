@@ -7,7 +7,7 @@ import moldau.wire.WireWriter;
 /// The tagged field in the header of an ApiVersions request in which a client inside a node presents the node's pass.
 /// Apache Kafka skips the field, as it skips every unknown tag.
 ///
-/// A second line of the pass travels in a field of its own, which brokers of 0.5.0 skip too.
+/// A second line of the pass travels in a field of its own.
 public final class NodePassTag {
     /// The number is far above the tags that Apache Kafka assigns, which count up from 0.
     private static final int TAG = 0x4d4f;

@@ -37,17 +37,15 @@ public record MirrorDefinition(
     public static final String FAILBACK = "failback";
     public static final String STILL_MS = "still.ms";
     public static final String STATE = "state";
-    /// Its key is `moldau.mirror.cluster-id-of-NAME`, which belongs to no mirror for releases up to 0.7.0. They would
-    /// ignore a whole mirror with an unknown field, or with an unknown client setting beside a credentials file.
+    /// Unlike the other fields, it is stored under the key `moldau.mirror.cluster-id-of-NAME`.
     public static final String SOURCE_CLUSTER_ID = "source.cluster.id";
     public static final String CLIENT = "client.";
     /// The address of the source's schema registry, which may hold a password.
     public static final String REGISTRY = CLIENT + "schema.registry.url";
-    /// Present if a promotion may leave things out. It is stored among the client settings, because release 0.4.0
-    /// ignores unknown client settings, but ignores the whole mirror if any other field is unknown.
+    /// Present if a promotion may leave things out. It is stored among the client settings.
     public static final String ACCEPTS_LEFT_OUT = CLIENT + "accept.left.out";
     /// Present if the brokers ended the mirror because both clusters matched, which a failover does not check. It is
-    /// stored among the client settings for the same reason as [#ACCEPTS_LEFT_OUT].
+    /// stored among the client settings too.
     public static final String ENDED_LEVEL = CLIENT + "ended.level";
     /// The name of a file on the brokers that has all security settings for the source.
     public static final String CREDENTIALS_FILE = CLIENT + "credentials.file";

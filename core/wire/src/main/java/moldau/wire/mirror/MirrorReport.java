@@ -23,8 +23,7 @@ public record MirrorReport(
 
     private static final String PARTITION = KEY + ".partition";
     private static final String NOTE = KEY + ".note";
-    /// These notes have their own row name, because release 0.4.0 ignores unknown rows, but fails on an unknown kind of
-    /// note.
+    /// The notes on what a mirror leaves out have a row name of their own.
     private static final String LEFT_OUT_NOTE = KEY + ".left.out";
     private static final String REGISTRY = KEY + ".registry.";
     private static final String STEP = KEY + ".step";

@@ -16,8 +16,8 @@ import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.Response;
 
-/// Asks each of the other running brokers, on a new connection, what its [ContactProbes] find. Apache Kafka and
-/// releases up to 0.7.0 do not know the question, and name no broker. Callable from any thread.
+/// Asks each of the other running brokers, on a new connection, what its [ContactProbes] find. Apache Kafka does
+/// not know the question, and names no broker. Callable from any thread.
 public final class ContactSurvey {
     private final List<Integer> asked;
     private final Map<Integer, List<Integer>> unreached = new ConcurrentSkipListMap<>();

@@ -85,10 +85,10 @@ final class FreshCopy {
                 + " removed the leader's tombstones or transaction markers up to offset " + (leader.purgedEnd() - 1));
     }
 
-    /// False for a leader that runs Apache Kafka or Moldau up to 0.5.0.
+    /// False for a leader that runs Apache Kafka.
     private boolean reportsPurges() {
         BrokerImage leader = partition.shard().image().broker(following.leader());
-        return leader == null ? following.isLeaderMoldau() : leader.has(Capability.PURGE_REPORTS);
+        return leader == null ? following.isLeaderMoldau() : leader.has(Capability.LOG_REPORTS);
     }
 
     private Verdict discard(long leaderStart, String why) {

@@ -40,11 +40,6 @@ public record BrokerImage(
         return has(Capability.FAST_FAILOVER);
     }
 
-    /// Whether some controller, perhaps an earlier one, may fence the broker before its session ends.
-    boolean mayBeFencedEarly() {
-        return hasFastFailover() || has(Capability.UNPINNED_FAILOVER);
-    }
-
     /// False for an Apache broker, and for a broker of a release that did not say.
     public boolean isMoldau() {
         return features.has(MOLDAU_FEATURE);

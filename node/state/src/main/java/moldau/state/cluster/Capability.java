@@ -8,18 +8,13 @@ package moldau.state.cluster;
 public enum Capability {
     /// The node enforces ACLs for groups. Controllers announce this one too.
     GROUP_ACLS(BrokerImage.MOLDAU_FEATURE, 2),
-    /// The broker reports the logs of its partitions that have no leader.
+    /// The broker reports the logs of its partitions that have no leader. As a leader, it also tells its followers how
+    /// far compaction has removed tombstones and markers.
     LOG_REPORTS("moldau.log.comparison", 1),
-    /// The leader tells its followers how far compaction has removed tombstones and markers. Release 0.6.0 has one
-    /// feature for both kinds of reports, so whoever lists it must keep both promises.
-    PURGE_REPORTS(LOG_REPORTS.feature, 1),
     /// The leader drains partitions before a planned change of leader. Others are replaced at once.
     HANDOVER("moldau.handover", 1),
     /// The broker watches its peers, asks for [LeaderPins], and may be taken out before its session ends.
-    FAST_FAILOVER("moldau.leader.pins", 1),
-    /// Only release 0.5.0 announces this. Its brokers ask for no pins and its controllers respect none, so the features
-    /// differ, and each side judges the other by Kafka's timeouts.
-    UNPINNED_FAILOVER("moldau.fast.failover", 1);
+    FAST_FAILOVER("moldau.leader.pins", 1);
 
     private final String feature;
     private final short level;

@@ -18,7 +18,7 @@ public record KeptTopic(
         UNKNOWN,
         /// All replicas are flushed to disk, so no later crash can shorten them.
         FLUSHED,
-        /// One of them may lack records. Releases up to 0.8.0 read this as [#UNKNOWN].
+        /// One of them may lack records.
         DOUBTFUL,
         /// The broker has restarted and has not found them all.
         LOST

@@ -51,7 +51,7 @@ final class Leases {
         leases.clear();
         for (var entry : image.brokers()) {
             BrokerImage broker = entry.getValue();
-            if (broker.fenced() && broker.mayBeFencedEarly()) unawareUntilMs.put(broker.id(), nowMs + leaseMs);
+            if (broker.fenced() && broker.hasFastFailover()) unawareUntilMs.put(broker.id(), nowMs + leaseMs);
             if (broker.fenced()) continue;
             long sinceMs = broker.id() == formerLeader ? nowMs - leaseMs / 2 : nowMs;
             leases.put(broker.id(), new Lease(broker.epoch(), sinceMs));
@@ -83,7 +83,7 @@ final class Leases {
     }
 
     void fenced(BrokerImage broker) {
-        if (broker.mayBeFencedEarly() && leases.get(broker.id()) instanceof Lease it) {
+        if (broker.hasFastFailover() && leases.get(broker.id()) instanceof Lease it) {
             unawareUntilMs.put(broker.id(), it.lastMs + leaseMs);
         }
     }

@@ -16,7 +16,7 @@ final class LogCheck {
 
     private LogCheck() {}
 
-    /// Returns only problems. Apache Kafka and Moldau up to 0.6.0 report none, so silence is no proof of health.
+    /// Returns only problems. Apache Kafka reports none, so silence is no proof of health.
     static List<CheckResult> of(Requests requests, int broker, Endpoint at) {
         String step = "logs of broker " + broker;
         DescribeLogDirsResponse response;

@@ -115,7 +115,7 @@ public record NewNode(
         settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         settings.put("controller.listener.names", "CONTROLLER");
         settings.put("controller.quorum.bootstrap.servers", String.join(",", controllers));
-        // The controllers may have a session of one second, from `cluster up` or from an earlier release.
+        // The controllers may have a session of one second, from `cluster up`.
         settings.put("broker.heartbeat.interval.ms", "250");
         settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
         settings.put("auto.create.topics.enable", "false");

@@ -48,7 +48,6 @@ public record SnapshotOffer(List<Store> stores) {
                 out.writeLong(each.bytes);
             }
         }
-        // The epochs come last, where older releases stop reading.
         for (Store store : stores) out.writeInt(store.leaderEpoch);
         return bytes.toByteArray();
     }
@@ -70,7 +69,7 @@ public record SnapshotOffer(List<Store> stores) {
             }
             stores.add(store);
         }
-        for (int i = 0; i < stores.size() && in.available() > 0; i++) {
+        for (int i = 0; i < stores.size(); i++) {
             Store store = stores.get(i);
             stores.set(i,
                     new Store(store.name, store.directory, store.topicId, store.offset, in.readInt(), store.files));

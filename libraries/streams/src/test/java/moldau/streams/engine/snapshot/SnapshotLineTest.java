@@ -168,13 +168,12 @@ class SnapshotLineTest {
     }
 
     @Test
-    void anOfferHasLeaderEpochsUnlessAnOlderReleaseWroteIt() throws IOException {
+    void anOfferMustHaveLeaderEpochs() throws IOException {
         var offer = new SnapshotOffer(List.of(new SnapshotOffer.Store("s", "s", "id", 9, 7, List.of())));
         byte[] bytes = offer.write();
 
         assertEquals(offer, SnapshotOffer.read(bytes));
-        assertEquals(List.of(new SnapshotOffer.Store("s", "s", "id", 9, -1, List.of())),
-                SnapshotOffer.read(Arrays.copyOf(bytes, bytes.length - Integer.BYTES)).stores());
+        assertThrows(IOException.class, () -> SnapshotOffer.read(Arrays.copyOf(bytes, bytes.length - Integer.BYTES)));
     }
 
     @Test
