@@ -6,9 +6,7 @@
 #   since       the first release that has it
 #   purpose     what it means
 #   apache      what Apache Kafka does with it
-#   older       what the releases before `since` do with it
-#   downgrade   the step before a return to such a release, only where ignoring the extension does harm
-#   mark        its name in EssentialMarks, which every `downgrade` after 0.7.0 needs
+#   mark        its name in EssentialMarks, only where the previous release would do harm by ignoring the extension
 #
 # No test can find the extensions of a section with `scanned: false`, so take care to add them.
 
@@ -16,7 +14,7 @@ introduction: |
   # Extensions of Kafka's formats
 
   Moldau can share a cluster and a data directory with Apache Kafka, so it adds no API and no type of metadata record. This page
-  lists what it does add, since which release, and what Apache Kafka and earlier releases do with it. To see what your own cluster
+  lists what it does add, since which release, and what Apache Kafka does with it. To see what your own cluster
   would lose, run [`moldau cluster extensions`](../get-started/roll-back-to-kafka.md).
 
   A released name or number keeps its meaning. A stored text of several fields can get more fields at its end, and any other change
@@ -24,9 +22,9 @@ introduction: |
 
   ## Essential state
 
-  State is essential if a node that ignored it could lose records, or serve wrong ones. Every release after 0.7.0 that adds such state
-  also stores a mark while the feature is in use. From 0.7.0 on, a node that finds a mark which it does not know
-  [stops and prints the remedy](../operate/upgrade.md#downgrade). Apache Kafka, and Moldau up to 0.6.0, keep marks and ignore them.
+  State is essential if a node that ignored it could lose records, or serve wrong ones. A release that adds such state also stores a
+  mark while the feature is in use. A node that finds a mark which it does not know
+  [stops and prints the remedy](../operate/upgrade.md#downgrade). Apache Kafka keeps marks and ignores them.
 
   A mark has the form `<name>=<release> <remedy>`, where the remedy is one line of at most 256 characters. It is stored before the
   state that it protects, and removed after it. There are two places:
@@ -49,19 +47,15 @@ sections:
         since: 0.4.0
         purpose: The node runs Moldau.
         apache: Its brokers lack it, so they cannot join during mirroring, and no deleted topic is kept beside them.
-        older: The same.
       - names: [moldau.version 2]
         since: 0.5.0
         purpose: The node enforces ACLs for groups, which have principals of the form `Group:<name>`.
         apache: It matches these ACLs with nobody. Its brokers cannot join while one of them denies.
-        older: The same.
-        downgrade: Replace ACLs for groups with ACLs for users.
       - names: [moldau.leader.pins 1]
         code: [moldau.leader.pins, moldau.leader.pins 1]
         since: 0.6.0
         purpose: The broker takes part in fast failover with pins. It is not listed while fast failover is off.
         apache: It keeps Kafka's timeouts.
-        older: They judge this broker by Kafka's timeouts.
       - names: [moldau.log.comparison 1]
         code: [moldau.log.comparison, moldau.log.comparison 1]
         since: 0.6.0
@@ -69,13 +63,11 @@ sections:
           The broker reports its logs: their ends to the controller for an election, and their removed tombstones to
           followers.
         apache: Logs are not compared if it has a replica. Its followers take missing offsets for removed tombstones.
-        older: The same.
       - names: [moldau.handover 1]
         code: [moldau.handover, moldau.handover 1]
         since: 0.7.0
         purpose: The broker lets its followers catch up before a planned change of leader.
         apache: Its leaders are replaced at once.
-        older: The same.
 
   - title: Reserved broker ids
     text: |
@@ -87,29 +79,20 @@ sections:
           Copies of the `moldau.*` settings of topics and groups, under `topic/<topic id>/<key>` and `group/<group
           id>/<key>`.
         apache: It keeps the copies, while it leaves the originals out of its snapshots.
-        older: They keep the copies, and do not update them.
       - names: ['-5']
         since: 0.4.0
         purpose: Deleted topics that can be undeleted, under `topic/<id>`, `part/<id>/…` and `outcome/<id>/…`.
         apache: It keeps the entries, but deletes the topics' files.
-        older: The same.
-        downgrade: Undelete the topics that you still need.
       - names: ['-7']
         since: 0.6.0
         purpose: >-
           [Pins](controllers.md#pinned-leaders), as `pins/<broker id>=<broker epoch> <version> <topic ids>`. Commas
           separate the ids, and `*` means all. An unreadable value pins all topics until the broker's next heartbeat.
         apache: It keeps and ignores them.
-        older: They keep and ignore them, so the fast failover of 0.5.0 can lose writes with `acks=1`.
-        downgrade: >-
-          If producers use `acks=0` or `acks=1`, put `moldau.fast.failover=false` into the configuration file of every
-          node. It takes effect only when the node restarts, so do this before you start 0.5.0. Otherwise, a leader's
-          short pause can lose records.
       - names: ['-8']
         since: 0.7.0
         purpose: Marks of [essential state](#essential-state).
         apache: It keeps and ignores them.
-        older: The same.
 
   - title: Stored settings
     text: |
@@ -120,18 +103,14 @@ sections:
         since: 0.1.0
         purpose: Records are flushed before they are acknowledged.
         apache: It acknowledges without a flush.
-        older: There are none.
       - names: [moldau.schema.required]
         since: 0.3.0
         purpose: Records need a registered schema.
         apache: It accepts any record.
-        older: The same.
       - names: [moldau.remote.compact]
         since: 0.3.0
         purpose: A tiered topic may be compacted.
         apache: It cannot read the remote records.
-        older: The same.
-        downgrade: Copy the records of tiered topics into topics without remote storage.
       - names:
           - moldau.share.not.before.header
           - moldau.share.order.by.key
@@ -141,7 +120,6 @@ sections:
         since: 0.3.0
         purpose: A queue delays, orders and expires its jobs.
         apache: It delivers at once, in any order and at any age.
-        older: They have no share groups.
       - names:
           - moldau.mirror.<name>.<field>
           - moldau.mirror
@@ -156,20 +134,15 @@ sections:
         since: 0.4.0
         purpose: The definition of a mirror, and the state of its topics.
         apache: It would accept writes, so its brokers cannot join until the mirror is promoted or deleted.
-        older: The same.
-        downgrade: Promote or delete all mirrors.
       - names: [moldau.mirror.cluster-id-of-<name>]
         code: [moldau.mirror.cluster-id-of-]
         since: 0.8.0
         purpose: The only cluster that a mirror copies from.
         apache: It ignores the setting.
-        older: They ignore it, and copy from whichever cluster answers.
       - names: [moldau.restore.from]
         since: 0.4.0
         purpose: A restore is filling the topic.
         apache: It accepts writes to the topic.
-        older: The same.
-        downgrade: Let running restores finish.
       - names:
           - moldau.balance.pinned
           - moldau.balance.throttle
@@ -179,61 +152,48 @@ sections:
         since: 0.4.0
         purpose: What the balancer must not move, which throttle is its own, and which brokers it empties.
         apache: It ignores them.
-        older: The same.
       - names: [moldau.mirror.moved.to]
         since: 0.6.0
         purpose: The topic has moved to another cluster, and refuses producers.
         apache: It accepts writes, which never reach the other cluster.
-        older: The same.
-        downgrade: >-
-          Revoke the permission `Write` on the topics that `--fence-source` has closed, or delete them. Otherwise,
-          they accept writes again.
       - names: [moldau.remove.disconnected.members]
         since: 0.6.0
         purpose: Which members of a group are removed when their connection closes.
         apache: It waits for the session timeout.
-        older: They ignore it. 0.5.0 removes the members of any client.
 
   - title: Files of a node
     text: |
       `<partition>` is a partition's directory, and the other files lie directly in a log directory. A file with an offset in its name is
-      empty, unless it holds removed bytes. Leave the files that end in `.deleted` in place. That suffix makes Apache Kafka and earlier
-      releases delete them, because they would not keep them up to date.
+      empty, unless it holds removed bytes. Leave the files that end in `.deleted` in place. That suffix makes Apache Kafka
+      delete them, because it would not keep them up to date.
     entries:
       - names: [moldau.node]
         since: 0.1.0
         purpose: >-
           The process id and listeners of the running node, for `moldau server status` and `moldau server stop`.
         apache: It ignores it.
-        older: There are none.
       - names: [<partition>/<offset>.log.cut]
         since: 0.1.0
         purpose: Bytes that recovery removed from the end of a log.
         apache: It ignores it.
-        older: There are none.
       - names: [moldau.history]
         since: 0.3.0
         purpose: The web console's [history](console.md#history).
         apache: It ignores it.
-        older: The same.
       - names: [moldau.warnings]
         since: 0.3.0
         purpose: >-
-          The active [warnings](console.md#warnings). Releases add names, as 0.7.0 adds `records-lost` and
-          `segments-missing`. A node skips those that it does not know.
+          The active [warnings](console.md#warnings). Releases add names, and a node skips those that it does not know.
         apache: It ignores it.
-        older: The same.
       - names: [<partition>/moldau-tier-start, <partition>/moldau-tier-start-<offset>]
         code: [moldau-tier-start]
         since: 0.4.0
         purpose: The start offset of a tiered or undeleted partition. The second form is for a full disk.
         apache: It ignores them.
-        older: The same.
       - names: [<partition>/moldau-ignored-start-<offset>]
         since: 0.4.0
         purpose: Apache Kafka took this offset for the start, although no records were deleted.
         apache: It ignores it.
-        older: The same.
       - names:
           - <partition>/moldau-deleted
           - <partition>/moldau-deleted-start-offset-<offset>
@@ -244,54 +204,45 @@ sections:
           The replica is kept for an [undelete](backup.md#undelete), in a directory whose name ends in `-delete`. The
           last two forms are for a full disk.
         apache: It deletes the whole directory.
-        older: The same.
       - names: [moldau-undelete]
         since: 0.4.0
         purpose: An empty file that keeps undelete on for a node without a configuration file.
         apache: It ignores it.
-        older: The same.
       - names: [<partition>/<offset>.rolled]
         since: 0.4.0
         purpose: >-
           The segment before this offset is not flushed yet. Recovery then takes a gap before the offset for lost
           records, not for compaction.
         apache: It ignores it.
-        older: The same.
       - names: [moldau.reserve]
         since: 0.5.0
         purpose: The space of `moldau.metadata.reserve.bytes`.
         apache: It ignores it.
-        older: The same.
       - names: [moldau-log-dirs]
         since: 0.5.0
         purpose: The node's other log directories. If one comes back empty, the node does not start.
         apache: It ignores it.
-        older: The same.
       - names: [moldau-address]
         since: 1.0.0
         purpose: >-
           The address at which the node is at home, and whether the disk is [a copy](controllers.md#copies-of-a-disk).
         apache: It ignores it, and starts a copy.
-        older: The same.
       - names: [moldau-restored]
         since: 1.0.0
         purpose: >-
           The name of the last [restore from snapshots](../operate/snapshots.md), and the addresses of the original
           cluster's voters.
         apache: It ignores it, and finds the voters once the restored cluster has stored their addresses.
-        older: The same.
       - names: [moldau.failovers]
         since: 0.5.0
         purpose: The latest 200 [failovers](controllers.md#failover).
         apache: It ignores it.
-        older: The same.
       - names: [<partition>/moldau-seal-<fields>.deleted]
         since: 0.6.0
         purpose: >-
           A segment's offsets and size, the checksum of its transaction index, and its largest timestamp. They reveal
           lost and changed files.
         apache: It deletes the file at its start.
-        older: The same.
       - names:
           - <partition>/moldau-resume-point.deleted
           - <partition>/moldau-resume-point-next.deleted
@@ -301,28 +252,23 @@ sections:
           The place inside a segment at which a recovery begins, with the lengths of the indexes and the producers' state.
           The second file is about to replace the first, and the third is one that a truncation has outdated.
         apache: It deletes the files at its start, and recovers whole segments.
-        older: The same.
       - names: [<partition>/moldau-spare-<number>.deleted]
         since: 1.0.0
         purpose: Up to five empty files, which the next roll renames so that it need not create any.
         apache: It deletes the files at its start.
-        older: The same.
       - names: [<partition>/moldau-lost-<offset>-<end>.deleted]
         since: 0.8.0
         purpose: The replica has given up the records of these offsets, so a retry of them is no duplicate.
         apache: It deletes the file at its start.
-        older: The same.
       - names: [<partition>/moldau-purged-<offset>.deleted]
         since: 0.6.0
         purpose: Compaction has removed tombstones or transaction markers below this offset.
         apache: It deletes the file at its start.
-        older: The same.
       - names: [<partition>/moldau-agreed-epoch-<epoch>]
         since: 0.8.0
         purpose: >-
           The leader of this epoch had all of the log. [Elections](controllers.md#elections-without-a-complete-replica) compare logs by it.
         apache: It ignores the file, which does no harm after a return to Moldau.
-        older: The same.
       - names: [moldau-committed, moldau-committed-before-loss]
         code: [moldau-committed, '-before-loss']
         since: 0.6.0
@@ -330,22 +276,18 @@ sections:
           The end of the last change in the metadata log that is committed and flushed. The second file has that of a
           lost log, until the node has fetched it again and restarted.
         apache: It ignores them.
-        older: The same.
       - names: [<partition>/moldau-compacting-<done>-<end>.deleted]
         since: 0.7.0
         purpose: How far an unfinished compaction has come.
         apache: It deletes the file at its start.
-        older: The same.
       - names: [<partition>/<offset>.log.corrupt]
         since: 0.7.0
         purpose: Corrupt bytes that recovery removed from the middle of a log without other replicas.
         apache: It ignores it.
-        older: The same.
       - names: [moldau-essential]
         since: 0.7.0
         purpose: Marks of [essential state](#essential-state).
         apache: It ignores it.
-        older: The same.
 
   - title: Internal topics and record headers
     text: |
@@ -355,17 +297,14 @@ sections:
         since: 0.3.0
         purpose: The topic of the [schema registry](schema-registry.md), in the format of Confluent's.
         apache: It has no registry, and keeps the topic.
-        older: The same.
       - names: [_replays]
         since: 0.6.0
         purpose: The topic in which [`moldau replay`](../develop/replay.md) notes what it has replayed.
         apache: It keeps the topic.
-        older: The same.
       - names: [__replay.source]
         since: 0.6.0
         purpose: The header that names the origin of a replayed record, as `<topic>/<partition>/<offset>`.
         apache: It keeps the header.
-        older: The same.
 
   - title: Tagged fields in stored records
     text: |
@@ -377,27 +316,20 @@ sections:
           In a remote segment's custom metadata: the segment is compacted, it was restored from another topic, or its
           upload was given up.
         apache: Aiven's plug-in ignores them.
-        older: They have no tiered storage.
       - names: [ShareSnapshot value finishedBitmap 10000]
         since: 0.4.0
         purpose: The finished records of a queue beyond 20,000 separate ranges.
         apache: It delivers those records again.
-        older: The same.
-        downgrade: >-
-          Let queues with more than 20,000 separate ranges of finished records drain, or those records are delivered
-          again.
       - names:
           - ShareSnapshot value stateBatches.releasedAtMs 10000
           - ShareUpdate value stateBatches.releasedAtMs 10000
         since: 0.6.0
         purpose: When a job's backoff began.
         apache: It has no backoff.
-        older: They do not know that time after a restart.
       - names: [ShareSnapshot value progressEpoch 10001]
         since: 1.0.0
         purpose: The leader epoch of the records that a queue's state speaks of, which shows whether they were lost.
         apache: It takes records that get the offsets of lost ones for finished.
-        older: The same.
       - names: [PartitionRecord cleanSinceEpoch 10000]
         since: 0.8.0
         purpose: >-
@@ -405,24 +337,20 @@ sections:
           were clean. Followers
           [keep the committed records](storage.md#when-a-leader-lacks-committed-records) that a later leader lacks.
         apache: Its followers truncate them.
-        older: The same.
       - names: [OffsetCommit value isMirrored 10000]
         since: 0.6.0
         purpose: A mirror has committed this offset.
         apache: It takes the offset for an ordinary one.
-        older: The same.
       - names: [TransactionLog value lastProducerEpoch 10000]
         since: 0.8.0
         purpose: The epoch of a producer that may have missed its new one, and may ask for it again.
         apache: If it has just become the coordinator, it fences that producer.
-        older: The same.
       - names: [TransactionLog value flushedTransactions 10001]
         since: 1.0.0
         purpose: >-
           How many transactions of the id, this one included, are
           [flushed for a topic with `fsync`](../operate/durability.md#transactions-offsets-and-queues).
         apache: It flushes none.
-        older: The same.
 
   - title: Tagged fields in requests and responses
     text: |
@@ -435,35 +363,29 @@ sections:
         since: 0.4.0
         purpose: The pass by which a node's own services act for their callers.
         apache: It ignores it.
-        older: The same.
       - names: [ApiVersions header 0x4d50]
         code: [NodePassTag 0x4d50]
         since: 0.6.0
         purpose: The second line of that pass.
         apache: It ignores it.
-        older: The same.
       - names: [ApiVersions request reconnectsAtOnce 10000]
         since: 0.6.0
         purpose: The client reconnects even while it is busy, so a closed connection means that it is gone.
         apache: It ignores it.
-        older: The same.
       - names: [ApiVersions request asksForProcess 10001, ApiVersions response processId 10000]
         since: 1.0.0
         purpose: A node that [may be a copy](controllers.md#copies-of-a-disk) tells its own listener from its original's.
         apache: It ignores it. A controller is then asked for a pre-vote that it cannot grant.
-        older: The same.
       - names: [AddPartitionsToTxn Topic.topicId 10000, AddPartitionsToTxn Topic.leaderEpoch 10001]
         since: 0.5.0
         purpose: A leader tells the transaction coordinator which topic and epoch it means.
         apache: It goes by the topic's name.
-        older: The same.
       - names:
           - AddPartitionsToTxn request transactions.needsFlush 10000
           - AddPartitionsToTxn response resultsByTransaction.needsFlush 10000
         since: 1.0.0
         purpose: The coordinators of a group and of a transaction tell each other that it touches a topic with `fsync`.
         apache: It flushes neither the transaction nor its offsets.
-        older: The same.
       - names:
           - AlterShareGroupOffsets request partitions.state 10000
           - AlterShareGroupOffsets request partitions.stateEnd 10001
@@ -471,46 +393,38 @@ sections:
         since: 0.6.0
         purpose: A restore or a mirror sets the state of single jobs.
         apache: It sets only the start offset.
-        older: The same.
       - names:
           - AlterUserScramCredentials request upsertions.storedKey 10000
           - AlterUserScramCredentials request upsertions.serverKey 10001
         since: 0.4.0
         purpose: A restore sets a user's keys, in place of a salted password.
         apache: It does not store these keys.
-        older: The same.
       - names: [AssignReplicasToDirs request keptReports 10000, AssignReplicasToDirs response knowsKeptTopics 10000]
         since: 0.4.0
         purpose: A broker borrows the request to report the replicas of deleted topics.
         apache: It changes nothing.
-        older: The same.
       - names: [AssignReplicasToDirs request logReports 10001, AssignReplicasToDirs response comparesLogs 10001]
         since: 0.6.0
         purpose: A broker borrows the request to report its logs for an election.
         apache: It elects without comparing logs.
-        older: The same.
       - names: [AssignReplicasToDirs request logReports.agreedEpoch 10000]
         since: 0.8.0
         purpose: The latest epoch whose leader had all of a reported log.
         apache: It elects without comparing logs.
-        older: They compare the logs without it.
       - names: [AssignReplicasToDirs request keptReports.isDoubtful 10000]
         since: 1.0.0
         purpose: >-
           A replica of a deleted topic may lack records. The controller stores that as `DOUBTFUL`, among the entries of
           the deleted topics.
         apache: It changes nothing.
-        older: They ignore the field, and read the stored value as if the broker had reported nothing.
       - names: [AssignReplicasToDirs request epochReports 10002, AssignReplicasToDirs response raisesEpochs 10002]
         since: 1.0.0
         purpose: A broker borrows the request to report logs whose leader epochs are ahead of the metadata.
         apache: It raises no epoch, so those replicas stay offline.
-        older: The same.
       - names: [AlterPartition request isRepeat 10000]
         since: 0.8.0
         purpose: The request may have been sent before, so the controller raises the partition epoch instead of refusing a replica.
         apache: It refuses the replica, and may accept the earlier copy afterwards.
-        older: The same.
       - names:
           - BrokerHeartbeat request nextWithinMs 10000
           - BrokerHeartbeat request observations 10001
@@ -520,7 +434,6 @@ sections:
         since: 0.5.0
         purpose: Brokers report failed peers, and learn of failovers.
         apache: It waits for the session timeout.
-        older: The same.
       - names:
           - BrokerHeartbeat request pinsVersion 10003
           - BrokerHeartbeat request pinnedTopics 10004
@@ -531,32 +444,26 @@ sections:
         since: 0.6.0
         purpose: Leaders pin topics, get leases, and release pinned partitions.
         apache: It waits for the session timeout.
-        older: The same.
       - names: [BrokerHeartbeat request drained 10006, BrokerHeartbeat response planned 10005]
         since: 0.7.0
         purpose: The controller announces a change of leader, and the leader says when it is ready.
         apache: It changes the leader at once.
-        older: The same.
       - names: [CreatePartitions request isMirror 10000]
         since: 0.5.0
         purpose: A mirror adds the partitions that its source has got.
         apache: It adds them as for anybody.
-        older: The same.
       - names: [CreateTopics request topics.undeleteId 10000]
         since: 0.4.0
         purpose: The request undeletes this topic.
         apache: It refuses the request, which asks for no partitions.
-        older: The same.
       - names: [DeleteTopics request purge 10000]
         since: 0.4.0
         purpose: The topic is deleted for good.
         apache: It always deletes for good.
-        older: The same.
       - names: [DescribeCluster request includeDeletedTopics 10000, DescribeCluster response deletedTopics 10000]
         since: 0.4.0
         purpose: The topics that can be undeleted.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeCluster request clientQuery 10001
           - DescribeCluster request activityOfGroup 10002
@@ -567,12 +474,10 @@ sections:
         since: 0.7.0
         purpose: A broker's clients, the events of a group, and the lag of groups.
         apache: It reports none.
-        older: The same.
       - names: [DescribeCluster request includeOwnAccess 10004, DescribeCluster response ownAccess 10004]
         since: 0.7.0
         purpose: How a broker logs in to other nodes, and its super users, so that `moldau apply` notices a lockout.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeCluster request brokersToReach 10005
           - DescribeCluster response unreachedBrokers 10005
@@ -580,36 +485,30 @@ sections:
         since: 0.8.0
         purpose: Which other brokers a broker cannot reach, and which have a new address, so that a rolling restart waits for them.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeLogDirs response partitions.remoteBytes 10000
           - DescribeLogDirs response results.keptBytes 10000
         since: 0.4.0
         purpose: The sizes of remote segments and of deleted topics.
         apache: It reports none.
-        older: The same.
       - names: [DescribeLogDirs response results.strayLogs 10001, DescribeLogDirs response results.strayBytes 10002]
         since: 0.5.0
         purpose: The number and size of stray logs.
         apache: It reports none.
-        older: The same.
       - names: [DescribeLogDirs request includeFileSystems 10000, DescribeLogDirs response results.fileSystem 10003]
         since: 0.6.0
         purpose: Which log directories share a file system.
         apache: It reports none.
-        older: The same.
       - names: [DescribeLogDirs request includeDamage 10001, DescribeLogDirs response damagedLogs 10000]
         since: 0.7.0
         purpose: The damaged logs of a broker.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeShareGroupOffsets response partitions.redeliveries 10000
           - ReadShareGroupStateSummary response partitions.redeliveries 10000
         since: 0.4.0
         purpose: The number of jobs that were delivered and not finished.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeShareGroupOffsets request groups.includeState 10000
           - DescribeShareGroupOffsets response partitions.state 10001
@@ -618,7 +517,6 @@ sections:
         since: 0.6.0
         purpose: A backup or a mirror reads the state of single jobs.
         apache: It reports only the start offset, so the copy delivers finished jobs again.
-        older: The same.
       - names:
           - DescribeShareGroupOffsets request groups.countDue 10001
           - DescribeShareGroupOffsets response partitions.dueJobs 10002
@@ -627,7 +525,6 @@ sections:
         since: 0.6.0
         purpose: A partition's leader counts the due and the delayed jobs.
         apache: It reports none.
-        older: The same.
       - names:
           - DescribeUserScramCredentials request includeKeys 10000
           - DescribeUserScramCredentials response credentialInfos.salt 10000
@@ -636,28 +533,23 @@ sections:
         since: 0.4.0
         purpose: A backup reads users' keys.
         apache: It reveals no keys.
-        older: The same.
       - names: [DescribeUserScramCredentials request backup 10001]
         since: 0.5.0
         purpose: A backup borrows the request to tell the audit log that it has ended.
         apache: It has no such log.
-        older: The same.
       - names: [Envelope request groups 10000, Envelope request groupsUnknown 10001]
         since: 0.5.0
         purpose: A broker forwards the groups in a client's token.
         apache: It authorizes the user alone.
-        older: The same.
       - names: [Fetch request wantsLogState 10000, Fetch response partitions.logState 10000]
         code: [FetchAnswers 10000, Fetch request wantsLogState 10000, Fetch response partitions.logState 10000]
         since: 0.6.0
         purpose: A leader reports removed tombstones and lost segments to those who copy its log.
         apache: It reports none.
-        older: The same.
       - names: [Heartbeat request keepsSession 10000]
         since: 0.5.0
         purpose: The member stays in its group even if its connection closes.
         apache: It always waits for the session timeout.
-        older: The same.
       - names:
           - OffsetCommit request isMirrored 10000
           - OffsetFetch request marksMirrored 10000
@@ -665,7 +557,6 @@ sections:
         since: 0.6.0
         purpose: A mirror tells its own commits from those of consumers.
         apache: It does not tell them apart.
-        older: The same.
       - names:
           - ReadShareGroupState response partitions.roomBytes 10000
           - ReadShareGroupState response partitions.finishedBitmap 10001
@@ -673,26 +564,22 @@ sections:
         since: 0.4.0
         purpose: A queue's bitmap of finished records, and the room for it.
         apache: A queue is limited to 20,000 separate ranges.
-        older: The same.
       - names:
           - ReadShareGroupState response stateBatches.releasedAtMs 10000
           - WriteShareGroupState request stateBatches.releasedAtMs 10000
         since: 0.6.0
         purpose: When a job's backoff began.
         apache: It does not store that time.
-        older: The same.
       - names:
           - ReadShareGroupState request partitions.lostFrom 10000
           - ReadShareGroupState response partitions.progressEpoch 10002
         since: 1.0.0
         purpose: A leader has the state of lost records forgotten, so that new records at their offsets are delivered.
         apache: It keeps that state.
-        older: The same.
       - names: [WriteTxnMarkers request topics.topicId 10000]
         since: 0.4.0
         purpose: A new topic of the same name refuses the marker.
         apache: It goes by the topic's name.
-        older: The same.
       - names:
           - WriteTxnMarkers request markers.decisionOffset 10001
           - WriteTxnMarkers request markers.isResent 10002
@@ -700,17 +587,14 @@ sections:
         since: 1.0.0
         purpose: A copy of a marker that arrives after its retry does not end the next transaction of the same producer epoch.
         apache: It writes the copy.
-        older: The same.
       - names: [WriteTxnMarkers request restores 10000, WriteTxnMarkers response restored 10000]
         since: 0.4.0
         purpose: A restore borrows the request to append batches at their offsets.
         apache: It appends nothing, so a restore is refused.
-        older: The same.
       - names: [WriteTxnMarkers request pause 10001, WriteTxnMarkers response paused 10001]
         since: 0.6.0
         purpose: A backup borrows the request to pause commits for a moment.
         apache: It does not pause, so a backup can have a part of a transaction.
-        older: The same.
       - names:
           - WriteTxnMarkers request markers.needsFlush 10000
           - WriteTxnMarkers request flush 10002
@@ -718,7 +602,6 @@ sections:
         since: 1.0.0
         purpose: A transaction coordinator has offsets flushed before it decides a commit, and their marker afterwards.
         apache: It flushes nothing, and the commit goes on.
-        older: The same.
 
   - title: Values with a special meaning
     scanned: false
@@ -729,50 +612,41 @@ sections:
         since: 0.3.0
         purpose: The batch is appended only if the log ends at that offset minus one.
         apache: It rejects the batch.
-        older: The same.
       - names: [Bit 14 of the attributes of a batch in an internal topic]
         since: 1.0.0
         purpose: A topic with `fsync` depends on the batch, so a replica flushes it before it counts as stored.
         apache: It ignores the bit.
-        older: The same.
       - names: [The tombstone of an offset with an empty group and topic]
         since: 1.0.0
         purpose: It carries that bit, to have the offsets before it flushed.
         apache: It deletes no offset.
-        older: The same.
       - names: [UpdateRaftVoter with the id of the leader]
         since: 0.8.0
         purpose: >-
           A follower has reached the leader at [the new address that it advertises](controllers.md#change-a-controllers-address).
         apache: Its leader stores its own address at once, so it gets no such request. Its followers send none.
-        older: The same.
       - names: ['Commit metadata that begins with `parallel1:`']
         since: 0.3.0
         purpose: >-
           The records that a [parallel consumer](parallel-consumer.md) has finished beyond the committed offset.
         apache: Its consumer reads them again.
-        older: The same.
       - names: [A control batch without a producer and with the sequence `0x4d505253`]
         since: 0.4.0
         purpose: Replicas forget the earlier producers, which came from another cluster.
         apache: It keeps the batch and the producers.
-        older: The same.
       - names: [Producer ids raised by 2^48]
         since: 0.4.0
         purpose: Restored batches stay apart from those of local producers.
         apache: It takes them for ordinary ids.
-        older: The same.
       - names: [Broker ids above two billion among throttled replicas]
         since: 0.4.0
         purpose: The balancer recognizes its own throttles.
         apache: It keeps and ignores them.
-        older: The same.
       - names: [DescribeConfigs for `moldau.mirrors`]
         code: [moldau.mirrors]
         since: 0.4.0
         purpose: The response has a broker's report on its mirrors.
         apache: It reports no such setting.
-        older: The same.
       - names: [The list of managed settings `moldau.managed.settings`]
         code: [moldau.managed.settings]
         since: 0.8.0
@@ -780,58 +654,42 @@ sections:
           DescribeConfigs names a topic's state in this entry, which is never stored. The controller ignores the state
           in a request that has it.
         apache: It reports no such setting, and refuses a request that sets it.
-        older: The same.
       - names: [Producer ids from 2^40 on]
         since: 0.5.0
         purpose: A cluster with mirrors gives out other ids than its sources.
         apache: It continues from there.
-        older: The same.
       - names: [The setting `moldau.balance.history` of all brokers]
         since: 0.5.0
         purpose: The balancer's latest moves, so that it does not undo them.
         apache: It ignores it.
-        older: The same.
       - names: [The coordinator epoch -2 in a producer snapshot]
         since: 0.6.0
         purpose: The open transaction came from a cluster that is gone, and is to be aborted.
         apache: It leaves the transaction open.
-        older: The same.
       - names: [A follower's fetch at offset 2^63 - 1]
         since: 0.6.0
         purpose: The follower makes sure that its leader runs, before it discards its own log.
         apache: It refuses the offset, as Moldau does.
-        older: The same.
       - names: [A fetch with the replica id -2]
         since: 0.6.0
         purpose: The reader also gets the leader's `logState`.
         apache: It sends only records.
-        older: The same.
       - names: [A follower's fetch at the largest offset with the epoch of its last batch]
         since: 0.8.0
         purpose: The follower learns where the logs diverge, before its log counts for a commit.
         apache: Its leaders get no such fetch.
-        older: They answer it in the same way.
       - names: [A future time in the header of a delayed job]
         since: 0.6.0
         purpose: Retention waits for the job.
         apache: Its retention can delete the job.
-        older: The same.
-        downgrade: >-
-          Raise `retention.ms` and `retention.bytes` of topics with delayed jobs. Otherwise, retention can delete jobs
-          that are still waiting.
       - names: [Such a time before a queue has had a worker]
         since: 0.7.0
         purpose: Retention [waits a week for the first worker](share-groups.md#retention).
         apache: Its retention can delete the job.
-        older: The same.
-        downgrade: >-
-          If a topic has delayed jobs and its queue has never had a worker, start one. Otherwise, retention can delete
-          those jobs.
       - names: [LZ4 blocks in the tables of a Streams store]
         since: 0.7.0
         purpose: A store that restores large values compresses its tables, which Kafka Streams does not by default.
         apache: Its RocksDB reads them, and writes new tables without compression.
-        older: The same.
 
   - title: Files of the image
     scanned: false
@@ -842,45 +700,38 @@ sections:
         since: 1.0.0
         purpose: The node's data in [a volume that the image's anonymous volume covers in part](containers.md#where-the-data-is).
         apache: Its image does not look there.
-        older: The same.
       - names: [meta.properties.copied]
         since: 1.0.0
         purpose: The former `meta.properties` of the anonymous volume, whose data was copied to `node-data`.
         apache: It ignores it.
-        older: The same.
 
   - title: Iceberg tables
     text: |
-      [`moldau table`](tables.md) keeps its state in the properties of each table. Apache Kafka and earlier releases do not open tables.
+      [`moldau table`](tables.md) keeps its state in the properties of each table. Apache Kafka does not open tables.
     entries:
       - names: [moldau.format 1, moldau.topic, moldau.topic-id, moldau.mode, moldau.json-columns]
         code: [moldau.format, moldau.topic, moldau.topic-id, moldau.mode, moldau.json-columns]
         since: 1.0.0
         purpose: What the table holds, and which of its strings are JSON. A writer refuses a format that it does not know.
         apache: It does not see them.
-        older: The same.
       - names: [moldau.offsets, moldau.records, moldau.errors, moldau.complete-ms, moldau.changed-ms, moldau.swept-ms]
         since: 1.0.0
         purpose: >-
           The next offset and the leader epoch of each partition, what was read so far, and when the table last had caught up,
           changed, and had its snapshots expired.
         apache: It does not see them.
-        older: The same.
       - names: [moldau.snapshot-id, moldau.sequence-number, moldau.rows, moldau.columns]
         since: 1.0.0
         purpose: The table after the writer's latest commit, which reveals the changes of other programs.
         apache: It does not see them.
-        older: The same.
       - names: [moldau.key-as, moldau.value-options]
         since: 1.0.0
         purpose: How the keys and values were read, so that a writer with other options is noticed.
         apache: It does not see them.
-        older: The same.
       - names: [moldau.stop, moldau.accepted]
         since: 1.0.0
         purpose: What has stopped the table, and the causes that `moldau table resume` has accepted.
         apache: It does not see them.
-        older: The same.
 
   - title: Streams
     text: |
@@ -891,77 +742,60 @@ sections:
         since: 0.2.0
         purpose: The group members of the previous process, for which the next one need not wait.
         apache: It ignores it.
-        older: They have no Streams.
       - names: [<store>/filling.sst]
         since: 0.2.0
         purpose: A temporary file of restoration.
         apache: It ignores it.
-        older: They have no Streams.
       - names: [moldau.filling.left, moldau.filling.all, moldau.filling.at]
         since: 0.2.0
         purpose: The progress of restoration, in the metadata of committed offsets.
         apache: It ignores them.
-        older: They have no Streams.
       - names: [<application.id>-moldau-moves, moldau.task, moldau.filling.bytes, moldau.filling.ms]
         since: 0.3.0
         purpose: A group whose commit metadata shows the progress of moving tasks.
         apache: It ignores them.
-        older: The same.
       - names: [moldau-active-tasks]
         since: 0.3.0
         purpose: >-
           The tasks that the previous process ran. It announces them in client tags that begin with `moldau.`, and a
           leader answers after the number `0x4D4F4C31` at the end of the assignment.
         apache: It ignores them.
-        older: The same.
       - names: [<task>/moldau-changelogs]
         since: 0.3.0
         purpose: The topic ids of the changelogs, which reveal a recreated one.
         apache: It ignores it.
-        older: The same.
       - names: [moldau-snapshots/<task>, moldau-snapshots/out-<number>]
         since: 0.3.0
         purpose: Incoming and outgoing snapshots.
         apache: It ignores them.
-        older: The same.
       - names: [<task>/moldau-unsynced]
         since: 0.3.0
         purpose: The stores whose snapshot may not be on disk yet. The next start deletes them.
         apache: It uses the stores as they are.
-        older: The same.
       - names: [<task>/moldau-unclean]
         since: 0.4.0
         purpose: The state may have changes of an aborted transaction. The next start deletes it.
         apache: It ignores it.
-        older: The same.
       - names: [<task>/moldau-behind-since-<ms>]
         since: 0.4.0
         purpose: Since when the stores have not followed their changelogs, so that missed tombstones are noticed.
         apache: It ignores it.
-        older: The same.
       - names: [<application.id>-moldau-snapshot-<task>]
         since: 0.4.0
         purpose: A short-lived group by which an instance proves that it may read a changelog.
         apache: It neither sends nor receives snapshots.
-        older: They replay the changelog instead.
       - names: [<task>/moldau-stores]
         since: 0.5.0
         purpose: The stores and changelogs that the task last had.
         apache: It ignores it.
-        older: The same.
       - names: [<task>/moldau-epochs]
         since: 0.6.0
         purpose: The leader epochs of the changelogs, which reveal a truncation.
         apache: It ignores it.
-        older: The same.
       - names: [global/moldau-outdated]
         since: 0.7.0
         purpose: Global stores may have missed tombstones. The next start rebuilds them.
         apache: It keeps the deleted keys.
-        older: The same.
-        downgrade: >-
-          If the state directory of a stopped Streams instance has the file `global/moldau-outdated`, delete the
-          directory `global`.
 
 # These names in the code only look like extensions.
 others: [

@@ -31,7 +31,7 @@ public record ObservedClients(SortedMap<Integer, ClientPage> byBroker, SortedMap
                         pages.get(broker).stream().flatMap(each -> each.clientPage().clients().stream()).toList()));
             } else {
                 found.gaps.put(broker, !pages.containsKey(broker) ? SILENT
-                        : last == null ? "cannot list its clients: it runs Apache Kafka, or an earlier Moldau"
+                        : last == null ? "cannot list its clients: it runs Apache Kafka"
                         : "does not observe its clients: see moldau.observer.enable, and its warnings");
             }
         }

@@ -17,17 +17,12 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /// @param others names in the code that only look like extensions
 record DeclaredExtensions(String introduction, List<Section> sections, List<String> others) {
     static final String FILE = "tests/compatibility/extensions.yaml";
-    private static final Set<String> FIELDS =
-            Set.of("names", "code", "since", "purpose", "apache", "older", "downgrade", "mark");
+    private static final Set<String> FIELDS = Set.of("names", "code", "since", "purpose", "apache", "mark");
 
     record Section(String title, String text, boolean isScanned, List<Entry> entries) {}
 
-    /// @param downgrade null if a downgrade needs no step
     /// @param mark null if the state is not essential
-    record Entry(
-            List<String> names, List<String> code, Version since, String purpose, String apache, String older,
-            String downgrade, String mark) {
-
+    record Entry(List<String> names, List<String> code, Version since, String purpose, String apache, String mark) {
         /// The texts by which the code can name this: the parts between a name's placeholders and slashes.
         static List<String> spellings(String name) {
             return Stream.of(name.split("<[^>]*>|/")).filter(each -> each.length() > 1).toList();
@@ -64,8 +59,7 @@ record DeclaredExtensions(String introduction, List<Section> sections, List<Stri
         assertTrue(FIELDS.containsAll(entry.keySet()), () -> FILE + " has an unknown field in " + entry);
         required(entry, "names");
         return new Entry(texts(entry, "names"), texts(entry, "code"), Version.parse(required(entry, "since")),
-                required(entry, "purpose"), required(entry, "apache"), required(entry, "older"),
-                (String) entry.get("downgrade"), (String) entry.get("mark"));
+                required(entry, "purpose"), required(entry, "apache"), (String) entry.get("mark"));
     }
 
     private static String required(Map<?, ?> map, String field) {

@@ -1,10 +1,8 @@
 package moldau.trials.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.io.IOException;
-import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The code extends Kafka's formats exactly where the declaration says so.
 class DeclaredExtensionsTest {
-    private static final Version FIRST_THAT_READS_MARKS = Version.parse("0.7.0");
     private static DeclaredExtensions declared;
     private static ExtensionsInCode inCode;
 
@@ -54,12 +51,7 @@ class DeclaredExtensionsTest {
     }
 
     @Test
-    void whatADowngradeCouldHarmHasAMarkThatThisReleaseUnderstands() {
-        for (Entry each : declared.entries()) {
-            if (each.downgrade() != null && each.since().compareTo(FIRST_THAT_READS_MARKS) > 0) {
-                assertNotNull(each.mark(), each.names() + " needs a step before a downgrade, and therefore a mark");
-            }
-        }
+    void theDeclaredMarksAreThoseThatThisReleaseUnderstands() {
         assertEquals(declared.entries().stream().map(Entry::mark).filter(Objects::nonNull).collect(Collectors.toSet()),
                 EssentialMarks.UNDERSTOOD);
     }

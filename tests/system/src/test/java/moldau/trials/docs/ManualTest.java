@@ -67,10 +67,10 @@ class ManualTest {
                 .filter(term -> !headings.contains(term)).toList());
     }
 
-    /// A new user has no release before 0.7.0. Another product's version passes in the form `artifact:0.4.0`.
+    /// A new user has no release before 1.0.0. Another product's version passes in the form `artifact:0.4.0`.
     @Test
     void onlyThePagesAboutUpgradesNameAnEarlyRelease() {
-        Pattern early = Pattern.compile("(?<![\\w.:])0\\.[1-6]\\.[\\dx]\\b|Moldau 0\\.[1-6]\\b");
+        Pattern early = Pattern.compile("(?<![\\w.:])0\\.[1-8]\\.[\\dx]\\b|Moldau 0\\.[1-8]\\b");
 
         assertEquals(List.of(), Page.below("README.md", "CONTRIBUTING.md", "SECURITY.md", "docs").stream()
                 .filter(page -> !page.name().equals("docs/reference/extensions.md"))

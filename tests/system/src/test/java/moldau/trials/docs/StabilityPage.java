@@ -12,48 +12,36 @@ final class StabilityPage {
     private static final String TEXT = """
             # Stability and the public API
 
-            Programs, scripts and data of every release keep working with later releases. A release may add things, such
-            as a field in JSON or a constant of an enum, and may correct a wrong result. The
-            [changelog](../../CHANGELOG.md) says what to check before you upgrade.
+            - **A program or script that follows the manual of 1.0.0 or a later release keeps working.** A release
+              breaks it only where users gain, and the [changelog](../../CHANGELOG.md) then has the upgrade step. A
+              right and safe default is such a gain. A release may also add things, such as a field in JSON or a
+              constant of an enum.
+            - **Everything that the manual does not show may change in any release.**
+            - **No code is kept only so that old programs run.** What is replaced is removed.
+            - **The stored data of every release opens whole** in every later release.
+            - **Apache Kafka's protocol, formats, flags and API stay**, because Moldau replaces it.
+            - **[A rolling upgrade and a downgrade](../operate/upgrade.md) work between a release and the previous
+              one.**
 
-            | stable | may change in any release |
+            | a break has an upgrade step | may change without notice |
             |---|---|
             | the public Java API below | all other classes, even if Java calls them `public` |
             | [commands and options](cli.md), and output that scripts parse | help texts and hints |
             | [settings](configuration.md) | the descriptions of settings |
-            | HTTP routes | the HTML, scripts and styles of web pages |
+            | the HTTP routes in the manual | other routes, and the HTML, scripts and styles of web pages |
             | [metric names](metrics.md) | the wording of log messages |
             | [error codes and exit statuses](errors.md) | the wording of error messages |
-            | stored data, which every later release opens | the steps of [a downgrade](../operate/upgrade.md) |
 
             ## The public Java API
 
-            A program that uses the public and protected members of these classes links and compiles with later
-            releases. The Javadoc shows the same classes. Use one version for all of Moldau's artifacts.
+            The public API consists of the public and protected members of these classes. The Javadoc shows the same
+            classes. Use one version for all of Moldau's artifacts.
 
             | artifacts | classes |
             |---|---|
             %s
             `.*` stands for the classes of a package. `.**` adds the packages below it, except those named `internal` or
             `internals`.
-
-            ## Deprecation
-
-            A deprecated member keeps working, and its Javadoc says what to use instead.
-
-            ## Internal members
-
-            Members that are marked `@Internal` take or return internal types, such as the protocol's messages. The
-            Javadoc leaves them out. They keep working, and so do the public methods and fields of those types and of
-            the records inside them. Do not implement those types. The constructors of messages and of `NodeSettings`
-            gain fields, so start from a message's `DEFAULT` instead. New programs should use these replacements:
-
-            | instead of such members of | use |
-            |---|---|
-            | `moldau.client.Admin`, `Groups`, `Replicas` and their like | `moldau.client.admin.Admin` |
-            | `ProducerSettings`, `StreamsSettings` and their like | `ProducerConfig`, `StreamsConfig` and their like |
-            | `moldau.client.Producer` and `Consumer` | `open(Map)` |
-            | `moldau.server.Server` | `start(Map)` or `startDevelopment(Map)` |
 
             ## Java modules
 
