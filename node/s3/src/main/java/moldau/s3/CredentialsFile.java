@@ -1,12 +1,14 @@
 package moldau.s3;
 
+import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Properties;
+import moldau.base.Utf8Text;
+import moldau.base.fault.Malformed;
+import moldau.base.settings.PropertiesText;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -53,23 +55,24 @@ final class CredentialsFile implements AwsCredentialsProvider {
     }
 
     private AwsCredentials read() {
-        String text;
         try (var in = Files.newInputStream(path)) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw new IllegalArgumentException(path + " is larger than 1 MiB");
-            text = new String(bytes, StandardCharsets.UTF_8).replace("\ufeff", "");
+            boolean isProperties = new String(bytes, StandardCharsets.ISO_8859_1).contains(PREFIX);
+            return isProperties ? fromProperties(bytes) : fromProfile(Utf8Text.of(bytes));
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(path + " cannot be read: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new IllegalArgumentException(path + " cannot be read: " + e, e);
         }
-        return text.contains(PREFIX) ? fromProperties(text) : fromProfile(text);
     }
 
-    private AwsCredentials fromProperties(String text) {
-        var all = new Properties();
+    private AwsCredentials fromProperties(byte[] file) {
+        Map<String, String> all;
         try {
-            all.load(new StringReader(text));
-        } catch (IOException | IllegalArgumentException _) {
-            throw new IllegalArgumentException(path + " is not a valid properties file");
+            all = PropertiesText.parse(file);
+        } catch (Malformed e) {
+            throw new IllegalArgumentException(path + " is not a valid properties file: " + e.getMessage());
         }
         return credentials(all, PREFIX + "access.key.id", PREFIX + "secret.access.key", PREFIX + "session.token");
     }
@@ -84,7 +87,7 @@ final class CredentialsFile implements AwsCredentialsProvider {
             throw new IllegalArgumentException(path + " is not a valid AWS credentials file");
         }
         Map<String, String> all = file.profile(profile).map(Profile::properties).orElseThrow(() ->
-                new IllegalArgumentException(path + " has no profile [" + profile + "] in UTF-8"));
+                new IllegalArgumentException(path + " has no profile [" + profile + "]"));
         return credentials(all, ProfileProperty.AWS_ACCESS_KEY_ID, ProfileProperty.AWS_SECRET_ACCESS_KEY,
                 ProfileProperty.AWS_SESSION_TOKEN);
     }

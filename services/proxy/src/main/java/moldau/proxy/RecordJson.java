@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import moldau.base.Utf8Text;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.registry.format.JsonSpelling;
@@ -129,9 +130,9 @@ final class RecordJson implements LazyRecord.Parts {
         EmbeddedFormat used = wanted != null ? wanted : bestFormat(bytes);
         if (used == EmbeddedFormat.BINARY) {
             json.writeString(Base64.getEncoder().encodeToString(bytes));
-        } else if (used == EmbeddedFormat.TEXT && (wanted == null || BodyText.isUtf8(bytes))) {
+        } else if (used == EmbeddedFormat.TEXT && (wanted == null || Utf8Text.isValid(bytes))) {
             json.writeString(new String(bytes, StandardCharsets.UTF_8));
-        } else if (used == EmbeddedFormat.JSON && (wanted == null || BodyText.isUtf8(bytes) && isJson(bytes))) {
+        } else if (used == EmbeddedFormat.JSON && (wanted == null || Utf8Text.isValid(bytes) && isJson(bytes))) {
             // In valid JSON a line break can only stand between tokens.
             json.writeRawValue(new String(bytes, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' '));
         } else {
@@ -150,7 +151,7 @@ final class RecordJson implements LazyRecord.Parts {
     }
 
     private static EmbeddedFormat bestFormat(byte[] bytes) {
-        if (bytes.length > 0 && bytes[0] == 0 || !BodyText.isUtf8(bytes)) return EmbeddedFormat.BINARY;
+        if (bytes.length > 0 && bytes[0] == 0 || !Utf8Text.isValid(bytes)) return EmbeddedFormat.BINARY;
         return isJson(bytes) ? EmbeddedFormat.JSON : EmbeddedFormat.TEXT;
     }
 

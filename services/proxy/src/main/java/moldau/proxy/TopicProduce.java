@@ -61,7 +61,7 @@ final class TopicProduce {
             RegisteredSchema schema = plainSchema(call);
             RegisteredSchema ofKeys = key == null && keyField == null ? null : plainKeySchema(call);
             byte[] sharedKey = keyField == null ? plainKey(call, key, ofKeys) : null;
-            eachValue(call, BodyText.asUtf8(body), value -> write.add(partition, Event.NOW,
+            eachValue(call, BodyText.asUtf8(body, call.charset()), value -> write.add(partition, Event.NOW,
                     keyField == null ? sharedKey : plainKey(call, keyIn(value, keyField), ofKeys),
                     plainValue(call, value, schema), List.of()));
             if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the body has no JSON value");

@@ -1,12 +1,14 @@
 package moldau.proxy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +17,12 @@ import org.junit.jupiter.api.Test;
 
 class RequestBodiesTest {
     private static List<String> lines(byte[] body) {
+        return lines(body, UTF_8);
+    }
+
+    private static List<String> lines(byte[] body, Charset named) {
         var values = new ArrayList<String>();
-        JsonSlice.eachLine(BodyText.asUtf8(body), (value, _) -> values.add(value.toString()));
+        JsonSlice.eachLine(BodyText.asUtf8(body, named), (value, _) -> values.add(value.toString()));
         return values;
     }
 
@@ -33,7 +39,8 @@ class RequestBodiesTest {
             String text = String.join(lineBreak, values);
             assertEquals(values, lines(text.getBytes(UTF_8)));
             assertEquals(values, lines(("\uFEFF" + text + lineBreak).getBytes(UTF_8)));
-            assertEquals(values, lines(("\uFEFF" + text).getBytes(UTF_16LE)));
+            assertEquals(values, lines(("\uFEFF" + text).getBytes(UTF_16LE), UTF_16));
+            assertEquals(values, lines(text.getBytes(ISO_8859_1), ISO_8859_1));
         }
     }
 
@@ -44,6 +51,8 @@ class RequestBodiesTest {
         assertRefused("line 2 is not valid JSON", "{}\n\"cut".getBytes(UTF_8));
         assertRefused("line 1 is not valid JSON: a second value", "{}{}".getBytes(UTF_8));
         assertRefused("line 2 is not valid UTF-8", "{}\n\"é\"".getBytes(ISO_8859_1));
+        assertRefused("line 1 is not valid UTF-8; save it as UTF-8, or name its charset in Content-Type",
+                "{}".getBytes(UTF_16));
         assertRefused("line 1 is not valid JSON", "{}".getBytes(UTF_16LE));
         assertRefused("line 1 is not valid JSON", "[".repeat(100_000).getBytes(UTF_8));
     }

@@ -9,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import moldau.cli.terminal.Exit;
@@ -34,6 +35,22 @@ class JsonImportTest extends CommandsOnNode {
 
     private static void assertSays(int exit, String text, Said said) {
         assertTrue(said.exit() == exit && said.err().contains(text), said.toString());
+    }
+
+    @Test
+    void aFileInAnotherEncodingIsNamedBeforeAnythingIsSent() throws IOException {
+        String clean = file("clean.csv", "name\nAnn\n".getBytes(UTF_8));
+        String czech = file("czech.csv", ("name\n" + "Bob\n".repeat(50_000) + "Dvořák\n").getBytes("windows-1250"));
+        String lines = file("lines.txt", "one\ntwo\n".getBytes(UTF_16));
+        fill("encodings", "");
+
+        for (String text : List.of("czech.csv", "line 50002: the text is not valid UTF-8", "--charset windows-1252")) {
+            assertSays(Exit.FAILED, text, say("", "produce", "encodings", "--csv", clean, czech));
+        }
+        assertSays(Exit.FAILED, "lines.txt is UTF-16; convert it", say("", "produce", "encodings", clean, lines));
+        assertSays(Exit.FAILED, "an Excel workbook", say("PK\3\4\n", "produce", "encodings", "--csv"));
+
+        assertEquals("", read("encodings"));
     }
 
     @Test

@@ -73,7 +73,7 @@ class SchemaCommandsTest {
     void avroGoesInAndComesOutAsJson() throws IOException {
         String added = ok(ORDER, "schema add orders-value -");
         Path windows = Files.writeString(folder.resolve("order.avsc"),
-                "\uFEFF" + ORDER.replace('\'', '"').replace("\n", "\r\n"), StandardCharsets.UTF_16LE);
+                "\uFEFF" + ORDER.replace('\'', '"').replace("\n", "\r\n"));
         assertEquals(added, ok("", "schema add orders-value " + windows));
         ok("'string'", "schema add orders-key -");
         ok("a {'total':7}\nb {'total':700}\nc {}\n", "produce orders --encode --key-schema orders-key", "-f",

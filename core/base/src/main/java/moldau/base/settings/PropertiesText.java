@@ -1,10 +1,13 @@
 package moldau.base.settings;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import moldau.base.Utf8Text;
 import moldau.base.fault.Malformed;
 
 /// Text in the format of `.properties` files: `key=value`, `#` and `!` comments, `\` escapes and
@@ -12,9 +15,18 @@ import moldau.base.fault.Malformed;
 public final class PropertiesText {
     private PropertiesText() {}
 
-    /// As below of a file, in whatever encoding it was saved.
+    /// As [#parse(String)], of a file in UTF-8, or else in Latin-1, which is Kafka's encoding for these files.
+    ///
+    /// @throws Malformed if the file is in neither
     public static Map<String, String> parse(byte[] file) {
-        return parse(SavedText.of(file));
+        try {
+            return parse(Utf8Text.of(file));
+        } catch (CharConversionException notUtf8) {
+            String text = new String(file, StandardCharsets.ISO_8859_1);
+            // Any bytes pass for Latin-1. The zeros of UTF-16, or a byte-order mark, would become parts of the keys.
+            if (text.indexOf(0) < 0 && Utf8Text.markLength(file, 0, file.length) == 0) return parse(text);
+            throw new Malformed(notUtf8.getMessage());
+        }
     }
 
     /// Keys and values in the order of the file; of a repeated key the last value counts.

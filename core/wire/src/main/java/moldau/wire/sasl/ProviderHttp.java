@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import moldau.base.Clock;
 import moldau.base.Printable;
 import moldau.base.Saturating;
+import moldau.base.Utf8Text;
 import moldau.base.Web;
 import moldau.base.fault.Malformed;
 import moldau.base.fault.WebFault;
@@ -94,7 +95,7 @@ public final class ProviderHttp {
     }
 
     public static String text(Web.Response response) {
-        return new String(response.body(), UTF_8).replaceFirst("^\uFEFF", "");
+        return Utf8Text.withoutMark(new String(response.body(), UTF_8));
     }
 
     private static String oauthError(Web.Response response) {

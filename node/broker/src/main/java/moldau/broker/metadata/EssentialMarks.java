@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.Printable;
+import moldau.base.Utf8Text;
 import moldau.log.SmallFile;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
@@ -38,7 +39,7 @@ public final class EssentialMarks {
         String text = SmallFile.text(disk, FILE);
         if (text == null) return;
         var marks = new TreeMap<String, String>();
-        text.replace("\uFEFF", "").lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2))
+        Utf8Text.withoutMark(text).lines().filter(line -> !line.isBlank()).map(line -> line.split("=", 2))
                 .forEach(parts -> marks.put(parts[0].strip(), parts.length > 1 ? parts[1] : ""));
         check(disk.dir() + "/" + FILE + " says that this log directory", marks);
     }

@@ -95,8 +95,8 @@ final class CredentialFiles {
         String file = "the file " + name + " in " + DIRECTORY;
         if (!files.containsKey(name)) throw new IllegalArgumentException(file + " has not been read yet");
         Map<String, String> settings = files.get(name).filter(each -> serves(each, mirror)).orElseThrow(() ->
-                new IllegalArgumentException(file + " cannot be read on every broker, or its " + SERVERS
-                        + " do not include " + mirror.sourceText()));
+                new IllegalArgumentException(file + " cannot be read on every broker, is not saved as UTF-8, or its "
+                        + SERVERS + " do not include " + mirror.sourceText()));
         var client = new TreeMap<>(mirror.client());
         settings.forEach((key, value) -> {
             if (key.equals("security.protocol") || SecuritySettings.TABLE.has(key)) client.put(key, value.strip());

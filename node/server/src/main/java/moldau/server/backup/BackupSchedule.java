@@ -2,16 +2,15 @@ package moldau.server.backup;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Collectors;
 import moldau.backup.Backup;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
@@ -28,6 +27,7 @@ import moldau.base.metrics.Readings;
 import moldau.base.objectstore.StoreFault;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
+import moldau.base.settings.PropertiesText;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
@@ -201,13 +201,13 @@ public final class BackupSchedule implements AutoCloseable {
     private Map<String, String> readStoreSettings() {
         String file = settings.get(BrokerSettings.MOLDAU_BACKUP_STORE_CONFIG);
         if (file.isEmpty()) return Map.of();
-        var properties = new Properties();
-        try (var in = Files.newBufferedReader(Path.of(file))) {
-            properties.load(in);
-        } catch (IOException | IllegalArgumentException e) {
+        try {
+            return PropertiesText.parse(Files.readAllBytes(Path.of(file)));
+        } catch (Malformed e) {
+            throw BackupFailure.refused("cannot read " + file + ": " + e.getMessage());
+        } catch (IOException | InvalidPathException e) {
             throw BackupFailure.refused("cannot read " + file + ": " + e);
         }
-        return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 
     private void list() {

@@ -1,9 +1,8 @@
 package moldau.console.api;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -11,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import moldau.base.Utf8Text;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.http.Call;
@@ -153,10 +153,9 @@ public final class RegistryRoutes {
 
     private static String text(byte[] body) {
         try {
-            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
-            return text.startsWith("\uFEFF") ? text.substring(1) : text;
-        } catch (CharacterCodingException e) {
-            throw new Refusal(400, "the body is not UTF-8");
+            return Utf8Text.of(body);
+        } catch (CharConversionException e) {
+            throw new Refusal(400, "the body is not UTF-8: " + e.getMessage());
         }
     }
 }

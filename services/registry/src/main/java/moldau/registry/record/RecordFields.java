@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import moldau.base.Utf8Text;
 import moldau.client.Received;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
@@ -15,7 +16,6 @@ import moldau.registry.json.PlainJson;
 public final class RecordFields {
     private static final Object UNPARSED = new Object();
     private static final int PATH_CHARS_MAX = 200;
-    private static final String BYTE_ORDER_MARK = "\ufeff";
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
 
     /// Why a key or a value has no fields.
@@ -185,8 +185,7 @@ public final class RecordFields {
     private Object structure(String part, Decoded.Text decoded, byte[] otherwise) {
         byte[] bytes = decoded == null ? otherwise : decoded.searched().getBytes(StandardCharsets.UTF_8);
         if (bytes == null) return null;
-        String whole = text(bytes);
-        String text = (whole.startsWith(BYTE_ORDER_MARK) ? whole.substring(1) : whole).stripLeading();
+        String text = Utf8Text.withoutMark(text(bytes)).stripLeading();
         if (!text.startsWith("{") && !text.startsWith("[")) {
             boolean isBinary = decoded == null && (text.indexOf('\0') >= 0 || text.indexOf('\ufffd') >= 0);
             return new Flaw("the " + part + " is " + (isBinary ? "binary data" : "not a JSON object"), isBinary);

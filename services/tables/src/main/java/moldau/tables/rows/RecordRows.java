@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import moldau.base.Utf8Text;
 import moldau.client.Received;
 import moldau.registry.format.DataType;
 import moldau.registry.format.Declaration;
@@ -184,7 +185,7 @@ public final class RecordRows {
 
     private static Object json(String text) {
         try {
-            return PlainJson.readRecord(text.startsWith("\uFEFF") ? text.substring(1) : text);
+            return PlainJson.readRecord(Utf8Text.withoutMark(text));
         } catch (IllegalArgumentException e) {
             throw new Misfit(e.getMessage());
         }

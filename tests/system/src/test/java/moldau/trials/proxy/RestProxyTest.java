@@ -242,8 +242,9 @@ class RestProxyTest {
         user.post(records, "{}", "Content-Type: application/json; charset=nonsense").expect(400);
         // These are the two bytes of an é in UTF-8.
         user.post(records, "{'value':{'type':'STRING','data':'é'}}", "Content-Type: application/json;charset=latin1");
+        user.post(topic, "'é'", "Content-Type: application/json;charset=latin1").expect(200);
 
-        assertEquals("[null,null,'Ã©']", user.get(topic + "/records").column("value", "records"));
+        assertEquals("[null,null,'Ã©','Ã©']", user.get(topic + "/records").column("value", "records"));
         assertTrue(user.get("/v3/clusters").text("data", 0, "topics", "related").endsWith("/topics'"));
     }
 

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.zip.CRC32C;
+import moldau.base.Utf8Text;
 
 /// Reads the lines of a log in bounded memory, and knows the byte offset of each.
 final class LineInput {
     /// Servers limit a request line and each header to about 8 KB. The rest of a longer line is dropped.
     static final int LINE_BYTES_MAX = 64 << 10;
-    private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     /// @param offset where the line starts
     /// @param number counted from 1
@@ -67,8 +67,7 @@ final class LineInput {
     }
 
     private Line line(long start, int length, boolean isComplete) {
-        String text = new String(line, 0, length, UTF_8);
-        if (!text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK) text = text.substring(1);
+        String text = Utf8Text.withoutMark(new String(line, 0, length, UTF_8));
         return new Line(text, start, ++number, isComplete);
     }
 

@@ -17,6 +17,7 @@ import moldau.analytics.collect.PageAddress;
 import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.collect.TrustedProxies;
 import moldau.analytics.logs.LineInput.Line;
+import moldau.base.Utf8Text;
 import tools.jackson.core.io.JsonStringEncoder;
 
 /// Reads the lines of an access log that are not in the topic yet.
@@ -25,6 +26,8 @@ import tools.jackson.core.io.JsonStringEncoder;
 /// compressed, and no line counts twice.
 public final class LogImport implements AutoCloseable {
     private static final int LINES_PER_TRANSACTION = 20_000;
+    /// Enough of a file to recognize gzip and UTF-16.
+    private static final int EXAMINED_BYTES = 64;
 
     /// Where page views go, and how they are made.
     ///
@@ -54,14 +57,12 @@ public final class LogImport implements AutoCloseable {
     }
 
     private static InputStream unpacked(InputStream file) throws IOException {
-        var in = new PushbackInputStream(file, 2);
-        byte[] magic = in.readNBytes(2);
-        in.unread(magic);
-        String start = HexFormat.of().formatHex(magic);
-        if (start.equals("fffe") || start.equals("feff")) {
-            throw new IOException("the file is in UTF-16. Convert it first: iconv -f UTF-16 -t UTF-8");
-        }
-        return start.equals("1f8b") ? new GZIPInputStream(new BufferedInputStream(in), 64 << 10) : in;
+        var in = new PushbackInputStream(file, EXAMINED_BYTES);
+        byte[] start = in.readNBytes(EXAMINED_BYTES);
+        in.unread(start);
+        if (Utf8Text.isUtf16(start)) throw new IOException("the file " + Utf8Text.UTF_16_REFUSAL);
+        boolean isGzip = HexFormat.of().formatHex(start).startsWith("1f8b");
+        return isGzip ? new GZIPInputStream(new BufferedInputStream(in), 64 << 10) : in;
     }
 
     /// @param in the log from its start

@@ -2,6 +2,7 @@ package moldau.cli.analytics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import moldau.analytics.report.Funnel;
 import moldau.analytics.service.AnalyticsService;
 import moldau.analytics.service.AnalyticsSettings;
 import moldau.analytics.service.AnalyticsTopics;
+import moldau.base.Utf8Text;
 import moldau.base.os.DurableFile;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
@@ -167,11 +169,18 @@ final class AnalyticsOptions {
             DurableFile.ORDINARY.createDirectories(directory());
             DurableFile.SECRET.create(file, (HttpListener.random() + "\n").getBytes(UTF_8));
         }
-        String password = (file == null ? terminal.environment().get(PASSWORD_VARIABLE) : Files.readString(file))
-                .replace("\uFEFF", "").strip();
+        String password = (file == null ? terminal.environment().get(PASSWORD_VARIABLE) : text(file)).strip();
         if (password.length() < PASSWORD_LENGTH_MIN) {
             throw new IllegalArgumentException("the password needs at least " + PASSWORD_LENGTH_MIN + " characters");
         }
         return password;
+    }
+
+    private static String text(Path file) throws IOException {
+        try {
+            return Utf8Text.of(Files.readAllBytes(file));
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
+        }
     }
 }

@@ -51,7 +51,7 @@ record ClusterFile(String name, Ownership owned, List<FileSection> sections) {
     static ClusterFile read(Terminal terminal, String path) {
         boolean isInput = path.equals(STANDARD_STREAM);
         try (InputStream in = isInput ? terminal.in() : Files.newInputStream(Path.of(path))) {
-            return parse(isInput ? "standard input" : path, FileInputs.text(in),
+            return parse(isInput ? "standard input" : path, FileInputs.yaml(in),
                     new FileInputs(Path.of(path), terminal.environment()));
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", FileInputs.reason(e));

@@ -1,14 +1,19 @@
 package moldau.cli.apply;
 
+import java.io.ByteArrayInputStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
-import moldau.base.settings.SavedText;
+import moldau.base.Utf8Text;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /// The files and variables that a file can refer to.
 ///
@@ -17,12 +22,26 @@ record FileInputs(Path file, Map<String, String> variables) {
     /// Twice what the schema registry can hold.
     private static final int BYTES_MAX = 128 << 20;
 
-    /// Reads text in any common encoding and normalizes its line endings, so that a checkout on Windows gives the same
-    /// schemas and passwords.
-    static String text(InputStream in) throws IOException {
+    /// Reads a YAML file, whose standard allows UTF-16 and UTF-32 behind a byte-order mark.
+    static String yaml(InputStream in) throws IOException {
+        var text = new StringWriter();
+        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes(in)))) {
+            reader.transferTo(text);
+        } catch (CharacterCodingException _) {
+            throw new CharConversionException("it is not valid UTF-8; save it as UTF-8");
+        }
+        return withLineFeeds(text.toString());
+    }
+
+    private static byte[] bytes(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(BYTES_MAX + 1);
         if (bytes.length > BYTES_MAX) throw new IOException("it is larger than " + (BYTES_MAX >> 20) + " MB");
-        return SavedText.of(bytes).replaceAll("\r\n?", "\n");
+        return bytes;
+    }
+
+    /// Normalizes the line endings, so that a checkout on Windows gives the same schemas and passwords.
+    private static String withLineFeeds(String text) {
+        return text.replaceAll("\r\n?", "\n");
     }
 
     static String reason(Exception e) {
@@ -35,7 +54,7 @@ record FileInputs(Path file, Map<String, String> variables) {
 
     String read(YamlValue path) {
         try (InputStream in = Files.newInputStream(file.resolveSibling(path.text()))) {
-            return text(in);
+            return withLineFeeds(Utf8Text.of(bytes(in)));
         } catch (IOException | InvalidPathException e) {
             throw path.problem(path.text() + " cannot be read: " + reason(e));
         }

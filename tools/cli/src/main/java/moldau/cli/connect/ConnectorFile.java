@@ -1,16 +1,18 @@
 package moldau.cli.connect;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Utf8Text;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
-import moldau.base.settings.SavedText;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.registry.json.PlainJson;
@@ -26,12 +28,14 @@ record ConnectorFile(String file, Map<String, String> settings) {
 
     /// @throws Failure if the file cannot be read or describes no connector
     static ConnectorFile read(String file) {
-        String text = text(file);
+        byte[] bytes = bytes(file);
+        boolean isJson = file.endsWith(".json")
+                || Utf8Text.withoutMark(new String(bytes, StandardCharsets.UTF_8)).stripLeading().startsWith("{");
         Map<String, String> settings;
         try {
-            boolean isJson = text.stripLeading().startsWith("{") || file.endsWith(".json");
-            settings = new LinkedHashMap<>(isJson ? ofJson(PlainJson.read(text)) : PropertiesText.parse(text));
-        } catch (IllegalArgumentException | Malformed e) {
+            settings = new LinkedHashMap<>(
+                    isJson ? ofJson(PlainJson.read(Utf8Text.of(bytes))) : PropertiesText.parse(bytes));
+        } catch (IllegalArgumentException | Malformed | CharConversionException e) {
             throw invalid(file, e.getMessage());
         }
         for (String key : List.of(NAME, "connector.class")) {
@@ -44,13 +48,13 @@ record ConnectorFile(String file, Map<String, String> settings) {
         return new ConnectorFile(file, settings);
     }
 
-    /// Reads a file that the user has named, in whatever encoding it was saved.
-    static String text(String file) {
+    /// Reads a file that the user has named.
+    static byte[] bytes(String file) {
         try {
-            return SavedText.of(Files.readAllBytes(Path.of(file)));
+            return Files.readAllBytes(Path.of(file));
         } catch (NoSuchFileException _) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
-        } catch (IOException | Malformed e) {
+        } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }
     }

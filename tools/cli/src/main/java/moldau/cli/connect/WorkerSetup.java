@@ -59,7 +59,7 @@ final class WorkerSetup {
     /// Reads a worker's file. Its references to configuration providers stay, for the worker to resolve.
     static Map<String, String> read(String file) {
         try {
-            return new LinkedHashMap<>(PropertiesText.parse(ConnectorFile.text(file)));
+            return new LinkedHashMap<>(PropertiesText.parse(ConnectorFile.bytes(file)));
         } catch (Malformed e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }

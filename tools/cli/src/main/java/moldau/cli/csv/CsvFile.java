@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
+import moldau.base.Utf8Text;
 import moldau.client.Event;
 import moldau.registry.format.FieldType;
 import moldau.registry.format.FieldType.Kind;
@@ -120,7 +121,7 @@ public final class CsvFile {
     /// @return null if the file has no rows
     public static CsvFile open(Path file, CsvOptions options, Map<String, FieldType> schema, Consumer<String> notice)
             throws IOException {
-        CsvEncoding encoding = CsvEncoding.of(file, options.charset(), notice);
+        CsvEncoding encoding = CsvEncoding.of(file, options.charset());
         CsvLayout layout = CsvLayout.of(file, encoding, options, notice);
         if (layout == null) return null;
         var csv = new CsvFile(file, encoding, layout, options, schema);
@@ -262,7 +263,7 @@ public final class CsvFile {
     /// rows would get the wrong field names.
     private void refuseOtherHeader(CsvRow row, Set<String> known) {
         int count = 0;
-        for (String each : row.cells()) if (known.contains(each.replace("\ufeff", ""))) count++;
+        for (String each : row.cells()) if (known.contains(Utf8Text.withoutMark(each))) count++;
         if (count <= names.size() / 2 || row.cells().stream().distinct().count() < count) return;
         throw CsvProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
                 .hint("to import files with different columns", "name each of them: --csv FILE FILE")
@@ -295,7 +296,7 @@ public final class CsvFile {
         List<String> header = layout.header().cells();
         return header.size() > 1 && row.cells().size() == header.size()
                 && row.cells().subList(1, header.size()).equals(header.subList(1, header.size()))
-                && row.cells().getFirst().replace("\ufeff", "").equals(header.getFirst());
+                && Utf8Text.withoutMark(row.cells().getFirst()).equals(header.getFirst());
     }
 
     /// Reads the rows again, in their order.

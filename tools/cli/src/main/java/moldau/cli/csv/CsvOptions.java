@@ -36,7 +36,7 @@ public record CsvOptions(
                 .value("--header-line", "number", "with --csv: the line with the column names (default: detected)")
                 .value("--separator", "character", "with --csv: such as ';' or '\\t' (default: detected)")
                 .choice("--decimal", "point|comma", "with --csv: the decimal separator (default: detected)")
-                .value("--charset", "name", "the encoding of CSV or JSON, such as windows-1250 (default: detected)");
+                .value("--charset", "name", "the encoding of CSV or JSON, such as windows-1252 (default: UTF-8)");
     }
 
     /// @return null without `--csv`

@@ -3,7 +3,6 @@ package moldau.cli.json;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import moldau.base.Printable;
 import moldau.cli.csv.CsvEncoding;
@@ -35,10 +34,9 @@ public final class JsonFile {
     /// The first token of the file's only top-level value; null unless the file has exactly one.
     private final JsonToken only;
 
-    /// @param notice is told if the encoding is a guess
-    public JsonFile(Path file, JsonOptions options, Consumer<String> notice) throws IOException {
+    public JsonFile(Path file, JsonOptions options) throws IOException {
         this.file = file;
-        this.encoding = CsvEncoding.of(file, options.charset(), notice);
+        this.encoding = CsvEncoding.of(file, options.charset());
         this.arrayField = options.arrayField();
         try (JsonParser parser = open()) {
             JsonToken first = parser.nextToken();

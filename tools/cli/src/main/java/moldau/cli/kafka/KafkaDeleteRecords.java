@@ -1,14 +1,11 @@
 package moldau.cli.kafka;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.base.settings.SavedText;
 import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.kafka.tool.Tool;
+import moldau.cli.kafka.tool.ToolFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
@@ -56,9 +53,7 @@ final class KafkaDeleteRecords {
 
     private static Map<TopicPartition, Long> file(String file) {
         try {
-            return read(SavedText.utf8(Files.readAllBytes(Path.of(file))));
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "", "Unable to read file " + file);
+            return read(ToolFile.read(file));
         } catch (JacksonException e) {
             throw Failure.of(Exit.FAILED, "", file + " is not the JSON expected: " + e.getOriginalMessage());
         }

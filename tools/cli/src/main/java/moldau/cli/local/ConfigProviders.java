@@ -110,7 +110,9 @@ public final class ConfigProviders {
         if (!roots.isEmpty() && roots.stream().noneMatch(root -> isInside(root, plain))) return null;
         try {
             return find.apply(Files.readAllBytes(plain));
-        } catch (IOException | Malformed e) {
+        } catch (Malformed e) {
+            throw wrong("cannot read the file " + plain + ", which a setting refers to: " + e.getMessage());
+        } catch (IOException e) {
             throw wrong("cannot read the file " + plain + ", which a setting refers to");
         }
     }

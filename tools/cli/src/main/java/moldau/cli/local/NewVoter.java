@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import moldau.base.Endpoint;
+import moldau.base.fault.Malformed;
 import moldau.base.os.MachineName;
 import moldau.base.settings.PropertiesText;
 import moldau.broker.config.Listener;
@@ -37,6 +38,9 @@ public record NewVoter(int node, Uuid directory, List<AddRaftVoterRequest.Listen
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", dir + " has no meta.properties: format it first")
                     .hint("format it",
                             "kafka-storage.sh format --no-initial-controllers -t CLUSTER -c server.properties");
+        } catch (Malformed e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE",
+                    Path.of(dir, "meta.properties") + " cannot be read: " + e.getMessage());
         } catch (IllegalArgumentException e) {
             throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", e.getMessage());
         }

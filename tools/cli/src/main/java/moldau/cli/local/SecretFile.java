@@ -3,8 +3,8 @@ package moldau.cli.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import moldau.base.Utf8Text;
 import moldau.base.os.DurableFile;
-import moldau.base.settings.SavedText;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
@@ -35,7 +35,7 @@ public final class SecretFile {
     /// @param what describes the expected content in the error message
     public static String firstLine(String file, String what) {
         try {
-            String first = SavedText.of(Files.readAllBytes(Path.of(file))).lines().findFirst().orElse("");
+            String first = Utf8Text.of(Files.readAllBytes(Path.of(file))).lines().findFirst().orElse("");
             if (!first.isEmpty()) return first;
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());

@@ -1,7 +1,6 @@
 package moldau.cli.migrate;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -13,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import moldau.base.Amounts;
 import moldau.base.Printable;
+import moldau.base.Utf8Text;
 import moldau.base.os.DurableFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.CommandNames;
@@ -34,6 +34,7 @@ public final class MigrateCommand {
     private final boolean isDryRun;
     private final List<String> left = new ArrayList<>();
     private final List<String> foreign = new ArrayList<>();
+    private final List<String> unread = new ArrayList<>();
     private final List<Path> builds = new ArrayList<>();
     private int files;
     private int names;
@@ -98,8 +99,12 @@ public final class MigrateCommand {
         }
         if (ENDINGS.stream().noneMatch(name::endsWith)) return;
         byte[] bytes = Files.readAllBytes(file);
-        Charset charset = charset(bytes);
-        String source = new String(bytes, charset);
+        // Only ASCII is changed, so any encoding that extends ASCII can be read as Latin-1, which keeps every byte.
+        String source = new String(bytes, StandardCharsets.ISO_8859_1);
+        if (Utf8Text.isUtf16(bytes)) {
+            unread.add(Printable.escape(file.toString()) + " " + Utf8Text.UTF_16_REFUSAL);
+            return;
+        }
         for (Rewritten.Left each : KafkaLibraries.in(source)) {
             foreign.add(Printable.escape(file + ":" + each.line() + ": " + each.name()));
         }
@@ -108,21 +113,12 @@ public final class MigrateCommand {
             left.add(Printable.escape(file + ":" + each.line() + ": " + each.name()));
         }
         if (rewritten.names() == 0) return;
-        byte[] now = rewritten.text().getBytes(charset);
+        byte[] now = rewritten.text().getBytes(StandardCharsets.ISO_8859_1);
         assert !Arrays.equals(bytes, now) : file;
         if (!isDryRun) DurableFile.ORDINARY.replace(file, now);
         files++;
         names += rewritten.names();
         terminal.out().println(Printable.escape(file.toString()) + "  " + Amounts.many(rewritten.names(), "name"));
-    }
-
-    /// Chooses the charset for rewriting a file. Only ASCII text is changed, so any ASCII-compatible encoding can be
-    /// read as Latin-1, which preserves every byte.
-    private static Charset charset(byte[] bytes) {
-        boolean isMarked = bytes.length > 1;
-        if (isMarked && bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF) return StandardCharsets.UTF_16BE;
-        if (isMarked && bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE) return StandardCharsets.UTF_16LE;
-        return StandardCharsets.ISO_8859_1;
     }
 
     private int report() {
@@ -140,6 +136,11 @@ public final class MigrateCommand {
             terminal.out().println("A program that needs them has to keep Apache Kafka's imports:");
             for (String each : foreign) terminal.out().println("  " + each);
         }
+        if (!unread.isEmpty()) {
+            terminal.out().println();
+            terminal.out().println("These files were not read:");
+            for (String each : unread) terminal.out().println("  " + each);
+        }
         if (!builds.isEmpty()) {
             terminal.out().println();
             terminal.out().println("Change the dependencies yourself: replace kafka-clients, kafka-streams and");
@@ -148,6 +149,6 @@ public final class MigrateCommand {
             terminal.out().println("(group dev.moldau) in");
             for (Path each : builds) terminal.out().println("  " + Printable.escape(each.toString()));
         }
-        return left.isEmpty() && foreign.isEmpty() ? Exit.OK : Exit.FAILED;
+        return left.isEmpty() && foreign.isEmpty() && unread.isEmpty() ? Exit.OK : Exit.FAILED;
     }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.base.settings.SavedText;
+import moldau.base.Utf8Text;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
@@ -45,16 +45,16 @@ public final class SchemaSource {
     /// @param file a path, or `-` for standard input
     public static String text(Terminal terminal, String file) {
         // Normalize the line endings, so that a checkout on Windows gives the same schema.
-        String text = SavedText.of(bytes(terminal, file)).replaceAll("\r\n?", "\n");
+        String text = read(terminal, file).replaceAll("\r\n?", "\n");
         if (text.isBlank()) throw misfit(file + " is empty");
         return text;
     }
 
-    private static byte[] bytes(Terminal terminal, String file) {
+    private static String read(Terminal terminal, String file) {
         try (InputStream in = file.equals("-") ? terminal.in() : Files.newInputStream(Path.of(file))) {
             byte[] bytes = in.readNBytes(BYTES_MAX + 1);
             if (bytes.length > BYTES_MAX) throw misfit(file + " is larger than " + (BYTES_MAX >> 20) + " MB");
-            return bytes;
+            return Utf8Text.of(bytes);
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException e) {

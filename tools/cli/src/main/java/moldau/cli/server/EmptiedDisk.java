@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import moldau.base.settings.SavedText;
+import moldau.base.Utf8Text;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
 import moldau.broker.metadata.Format;
@@ -137,7 +137,7 @@ final class EmptiedDisk {
 
     private static List<String> lines(Path file) {
         try {
-            return SavedText.of(Files.readAllBytes(file)).lines().toList();
+            return Utf8Text.of(Files.readAllBytes(file)).lines().toList();
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }

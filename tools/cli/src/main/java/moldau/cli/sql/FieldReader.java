@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import moldau.base.Utf8Text;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.registry.format.DataType;
 import moldau.registry.format.NamedBranch;
@@ -18,8 +19,6 @@ import tools.jackson.core.ObjectReadContext;
 
 /// Takes the wanted fields out of JSON objects, and reads no further in each than it must. For one thread.
 final class FieldReader {
-    /// The byte order mark of UTF-8.
-    private static final byte[] MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
     private final TopicColumns known;
     private final List<Column> wanted;
@@ -65,9 +64,8 @@ final class FieldReader {
     /// @param declared by the record's schema
     /// @return false if the bytes are not a JSON object; all cells are then null
     boolean read(byte[] json, int from, int length, DataType declared, Object[] cells) {
-        if (Arrays.equals(json, from, from + Math.min(length, MARK.length), MARK, 0, MARK.length)) {
-            return read(json, from + MARK.length, length - MARK.length, declared, cells);
-        }
+        int mark = Utf8Text.markLength(json, from, length);
+        if (mark > 0) return read(json, from + mark, length - mark, declared, cells);
         boolean mayScan = declared == DataType.Simple.ANY || !hasMixedColumn;
         return mayScan && scan(json, from, length, cells) || parse(json, from, length, declared, cells);
     }

@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import moldau.base.settings.SavedText;
+import moldau.base.Utf8Text;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
@@ -46,7 +46,7 @@ record TopologyText(List<Part> parts) {
 
     static TopologyText of(Path file) {
         try {
-            return of(SavedText.of(Files.readAllBytes(file)), file.toString());
+            return of(Utf8Text.of(Files.readAllBytes(file)), file.toString());
         } catch (IOException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
         }

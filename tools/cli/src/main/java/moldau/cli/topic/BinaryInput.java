@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.base.Utf8Text;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.topic.InputFiles.LineBreaks;
@@ -37,8 +38,6 @@ final class BinaryInput {
             new Kind("a tar archive", ".{257}ustar[\\x00 ][0 ]", UNPACK),
             new Kind("a PDF file", "%PDF-\\d", null),
             new Kind("an image", "\\x89PNG|\\xff\\xd8\\xff[\\xe0-\\xef]", null));
-    private static final Pattern WIDE_TEXT = Pattern.compile("\\xff\\xfe|\\xfe\\xff");
-    private static final Pattern UNMARKED_WIDE_TEXT = Pattern.compile("\\x00?(?:[ -~\\t\\r\\n]\\x00){16}");
     private static final Pattern CONTROL = Pattern.compile("[\\x01-\\x08\\x0e-\\x1a]");
 
     private BinaryInput() {}
@@ -67,9 +66,7 @@ final class BinaryInput {
     ///
     /// @param breaks reads the whole file
     static void refuseLines(byte[] start, String name, Supplier<LineBreaks> breaks) {
-        if (UNMARKED_WIDE_TEXT.matcher(characters(start)).lookingAt() && breaks.get() != LineBreaks.NONE) {
-            throw refusal(name, "UTF-16").hint("to send its lines", "save it as UTF-8");
-        }
+        refuseUtf16(start, name);
         if (kind(start) != null) {
             if (breaks.get() != LineBreaks.NONE) refuseFormat(start, name);
         } else if (isData(characters(start)) && breaks.get() == LineBreaks.ONLY_INSIDE) {
@@ -77,10 +74,17 @@ final class BinaryInput {
         }
     }
 
-    /// Lines that all begin with a zero byte are records of a registry's serializer, and UTF-16 with a byte order mark
-    /// gets an error of its own.
+    /// @param name null for standard input
+    static void refuseUtf16(byte[] start, String name) {
+        if (!Utf8Text.isUtf16(start)) return;
+        throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
+                (name == null ? "the input" : name) + " " + Utf8Text.UTF_16_REFUSAL)
+                .hint("to send it as one record", "--whole");
+    }
+
+    /// Lines that all begin with a zero byte are records of a registry's serializer.
     private static boolean isData(String text) {
-        return text.indexOf(0) >= 0 && CONTROL.matcher(text).find() && !WIDE_TEXT.matcher(text).lookingAt()
+        return text.indexOf(0) >= 0 && CONTROL.matcher(text).find()
                 && !(text.contains("\n") && Stream.of(text.split("\n")).allMatch(each -> each.startsWith("\0")));
     }
 

@@ -115,8 +115,15 @@ final class ImportInputs {
         }
     }
 
+    /// A pipe can be examined only now that it has been copied.
+    private Path asText(String name) throws IOException {
+        Path file = files.rereadable(name);
+        BinaryInput.refuseFormat(files.firstBytes(file.toString(), BinaryInput.EXAMINED_BYTES), name);
+        return file;
+    }
+
     private Input asCsv(String name) throws IOException {
-        CsvFile file = CsvFile.open(files.rereadable(name), csv, schemaFields(), files.notices(name));
+        CsvFile file = CsvFile.open(asText(name), csv, schemaFields(), files.notices(name));
         if (file == null) return null;
         return new Opened(name, file.reading(), taker -> file.forEach(row -> {
             var event = new Event(lines.topic(), Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
@@ -127,7 +134,7 @@ final class ImportInputs {
     }
 
     private Input asJson(String name) throws IOException {
-        var file = new JsonFile(files.rereadable(name), json, files.notices(name));
+        var file = new JsonFile(asText(name), json);
         if (given.has("--json")) {
             return new Opened(name, file.reading(),
                     taker -> file.forEach((value, line) -> taker.accept(lines.of(value, line), line)));

@@ -2,9 +2,9 @@ package moldau.cli.topic;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.function.BiConsumer;
+import moldau.base.Utf8Text;
 import moldau.cli.json.JsonStart;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
@@ -33,7 +33,9 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
 
     /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
     RecordImport.Row of(byte[] read, long number) {
-        byte[] line = number == 1 && !parting.isWhole() ? withoutMark(read) : read;
+        boolean isStart = number == 1 && !parting.isWhole();
+        if (isStart) BinaryInput.refuseUtf16(read, null);
+        byte[] line = isStart ? Utf8Text.withoutMark(read) : read;
         boolean isBlank = isBlank(line);
         if (isBlank && options.isJson) return null;
         if (number == 1 && parting.delimiter() == null) doubtLines(line);
@@ -93,18 +95,5 @@ record LineEvents(RecordOptions options, Encodings encodings, Parting parting, C
     private static boolean isBlank(byte[] line) {
         for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return false;
         return true;
-    }
-
-    /// A text's byte-order mark is no part of its first line.
-    private static byte[] withoutMark(byte[] line) {
-        boolean isWide = line.length >= 4 && (line[0] == (byte) 0xff && line[1] == (byte) 0xfe && line[3] == 0
-                || line[0] == (byte) 0xfe && line[1] == (byte) 0xff && line[2] == 0);
-        if (isWide) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is encoded as UTF-16")
-                    .hint("convert it to UTF-8", "iconv -f UTF-16 -t UTF-8");
-        }
-        boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb
-                && line[2] == (byte) 0xbf;
-        return isMarked ? Arrays.copyOfRange(line, 3, line.length) : line;
     }
 }

@@ -135,6 +135,10 @@ class ApplyTest {
                 file.replace("env: SHOP_PASSWORD", "file: secret").replace("\n", "\r\n"), StandardCharsets.UTF_16);
         assertEquals(NO_CHANGES, ok(moldau("", "apply " + saved)));
         assertRefused("already exists", () -> moldau("", "apply --export " + saved));
+        Files.writeString(directory.resolve("secret"), "Zoë\n", StandardCharsets.ISO_8859_1);
+        assertRefused("secret cannot be read: line 1 is not valid UTF-8", () -> moldau("", "apply " + saved));
+        Files.writeString(saved, "# für Köln\ntopics: {}", StandardCharsets.ISO_8859_1);
+        assertRefused("windows.yaml cannot be read: it is not valid UTF-8", () -> moldau("", "apply " + saved));
     }
 
     @Test

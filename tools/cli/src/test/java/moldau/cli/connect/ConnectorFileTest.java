@@ -1,5 +1,6 @@
 package moldau.cli.connect;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -24,15 +25,17 @@ class ConnectorFileTest {
     }
 
     @Test
-    void everyFormAndEncodingGivesTheSameSettings() throws IOException {
+    void everyFormGivesTheSameSettings() throws IOException {
         var expected = Map.of("name", "čaj", "connector.class", "C", "tasks.max", "2", "password", "${env:P}");
         String config = "\"connector.class\": \"C\", \"tasks.max\": 2, \"password\": \"${env:P}\"";
         for (String text : List.of("# Note\r\nname = čaj \r\nconnector.class=C\r\ntasks.max=2\r\npassword=${env:P}",
                 "\n{\"name\": \"čaj\", " + config + "}", "{\"name\": \"čaj\", \"config\": {" + config + "}}")) {
             assertEquals(expected, read(text.getBytes(UTF_8)).settings());
             assertEquals(expected, read(("\uFEFF" + text).getBytes(UTF_8)).settings());
-            assertEquals(expected, read(text.getBytes(UTF_16)).settings());
+            String refusal = assertThrows(Failure.class, () -> read(text.getBytes(UTF_16))).getMessage();
+            assertTrue(refusal.endsWith("line 1 is not valid UTF-8; save it as UTF-8"), refusal);
         }
+        assertEquals("Zoë", read("name=Zoë\nconnector.class=C".getBytes(ISO_8859_1)).settings().get("name"));
     }
 
     @Test

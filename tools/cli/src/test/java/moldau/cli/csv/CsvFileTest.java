@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -88,17 +87,27 @@ class CsvFileTest {
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE"})
     void aByteOrderMarkNamesTheEncoding(String charset) throws IOException {
         assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset)));
+        assertEquals(RECORDS, read(("\ufeff" + CLEAN).getBytes(charset), "--charset", "windows-1252"));
         assertEquals(List.of(), notices);
     }
 
     @Test
-    void aWesternEncodingIsGuessedWithANoticeAndOthersMustBeNamed() throws IOException {
-        byte[] russian = "city\nМосква\n".getBytes(Charset.forName("windows-1251"));
+    void anEncodingWithoutAMarkIsNeverGuessed() throws IOException {
+        byte[] czech = "name\nAnn\nDvořák\n".getBytes("windows-1250");
 
-        assertEquals(RECORDS, read(CLEAN.getBytes("windows-1252")));
-        assertTrue(notices.getFirst().contains("windows-1252"), notices.toString());
-        assertRefused("line 2: the text is not valid UTF-8", russian);
-        assertEquals(List.of("{\"city\":\"Москва\"}"), read(russian, "--charset", "windows-1251"));
+        assertRefused("line 3: the text is not valid UTF-8", czech);
+        assertEquals(List.of("{\"name\":\"Ann\"}", "{\"name\":\"Dvořák\"}"), read(czech, "--charset", "windows-1250"));
+        assertRefused("line 2: the text is not valid UTF-8", CLEAN.getBytes("windows-1252"));
+        assertEquals(RECORDS, read(CLEAN.getBytes("windows-1252"), "--charset", "windows-1252"));
+        assertRefused("line 1: there is a zero byte", CLEAN.getBytes("UTF-16LE"));
+        assertEquals(RECORDS, read(CLEAN.getBytes("UTF-16LE"), "--charset", "UTF-16LE"));
+    }
+
+    @Test
+    void invalidBytesBehindAMarkAreNotReplaced() throws IOException {
+        byte[] whole = "name\nAnn\nBob".getBytes("UTF-16");
+
+        assertRefused("line 3: the text is not valid UTF-16BE", Arrays.copyOf(whole, whole.length - 1));
     }
 
     @Test
@@ -113,7 +122,6 @@ class CsvFileTest {
         assertRefused("line 4: the last row begins with 'Total'", "a,n\nx,1\ny,2\nTotal,3\n");
         assertRefused("line 2: the row has text where", "a,n\n,kg\nx,1\ny,2\n");
         assertRefused("line 2: the row has text where", "a,n\n,-\nx,1\ny,2\n");
-        assertRefused("save the sheet as CSV", new byte[] {'P', 'K', 3, 4});
     }
 
     @Test

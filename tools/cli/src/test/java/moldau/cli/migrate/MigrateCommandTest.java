@@ -41,13 +41,24 @@ final class MigrateCommandTest {
 
     @Test
     void encodingsAndLineEndsStay() throws IOException {
-        for (String each : List.of("ISO-8859-1", "UTF-8", "UTF-16", "windows-1252")) {
+        for (String each : List.of("ISO-8859-1", "UTF-8", "windows-1252")) {
             Charset charset = Charset.forName(each);
             Path file = file(each + ".java", SOURCE.getBytes(charset));
             assertEquals(Exit.OK, run("imports", dir.toString()));
             byte[] expected = SOURCE.replace("org.apache.kafka.common", "moldau.client.common").getBytes(charset);
             assertArrayEquals(expected, Files.readAllBytes(file), each);
         }
+    }
+
+    @Test
+    void aSourceInUtf16IsNamedAndLeftAlone() throws IOException {
+        byte[] source = SOURCE.getBytes(StandardCharsets.UTF_16);
+        Path file = file("Wide.java", source);
+
+        assertEquals(Exit.FAILED, run("imports", dir.toString()));
+
+        assertArrayEquals(source, Files.readAllBytes(file));
+        assertTrue(said.toString(StandardCharsets.UTF_8).contains("Wide.java is UTF-16; convert it"), said.toString());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package moldau.cli.kafka.groups;
 
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import moldau.base.settings.SavedText;
+import moldau.base.Utf8Text;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -188,7 +189,7 @@ final class OffsetReset {
         var wanted = new TreeMap<TopicPartition, Target>();
         int number = 0;
         try {
-            for (String line : SavedText.of(Files.readAllBytes(Path.of(file))).lines().toList()) {
+            for (String line : Utf8Text.of(Files.readAllBytes(Path.of(file))).lines().toList()) {
                 number++;
                 if (line.isBlank()) continue;
                 // No topic's name has one of these; which of them a spreadsheet writes depends on its country.
@@ -198,6 +199,8 @@ final class OffsetReset {
                 wanted.put(new TopicPartition(cells[first].trim(), Integer.parseInt(cells[first + 1].trim())),
                         new Target.Offset(Long.parseLong(cells[first + 2].trim())));
             }
+        } catch (CharConversionException e) {
+            throw new IllegalArgumentException("Unable to read file " + file + ": " + e.getMessage());
         } catch (IOException e) {
             throw new IllegalArgumentException("Unable to read file " + file);
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {

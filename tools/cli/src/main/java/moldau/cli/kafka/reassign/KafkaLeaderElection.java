@@ -1,12 +1,9 @@
 package moldau.cli.kafka.reassign;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.base.settings.SavedText;
 import moldau.cli.kafka.tool.Tool;
+import moldau.cli.kafka.tool.ToolFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
@@ -69,12 +66,7 @@ public final class KafkaLeaderElection {
         if (given.has("--topic")) {
             return List.of(new TopicPartition(given.get("--topic", ""), given.integer("--partition", 0)));
         }
-        String file = given.get("--path-to-json-file", "");
-        try {
-            return PartitionsFile.read(SavedText.utf8(Files.readAllBytes(Path.of(file))));
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "", "Unable to read file " + file);
-        }
+        return PartitionsFile.read(ToolFile.read(given.get("--path-to-json-file", "")));
     }
 
     private static int elect(Terminal terminal, ClusterClients cluster, List<TopicPartition> wanted, boolean unclean) {

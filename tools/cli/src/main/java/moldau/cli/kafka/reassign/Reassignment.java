@@ -1,9 +1,6 @@
 package moldau.cli.kafka.reassign;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import moldau.base.settings.SavedText;
+import moldau.cli.kafka.tool.ToolFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;
@@ -85,12 +82,7 @@ final class Reassignment {
     }
 
     private byte[] bytes(String option) {
-        String file = given.get(option, "");
-        try {
-            return SavedText.utf8(Files.readAllBytes(Path.of(file)));
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "", "Unable to read file " + file);
-        }
+        return ToolFile.read(given.get(option, ""));
     }
 
     void list() {
