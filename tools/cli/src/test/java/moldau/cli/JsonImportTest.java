@@ -126,11 +126,14 @@ class JsonImportTest extends CommandsOnNode {
         assertSays(Exit.OK, "46085 is 2096-",
                 say("{\"at\":1772618400000,\"days\":[46085]}", "produce", "charges", "--encode"));
 
-        assertEquals("at\n" + "2026-03-04T10:00:00Z\n".repeat(2), read("charges", "-o", "csv", "--columns", "at"));
-        assertSays(Exit.OK, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
-        assertSays(Exit.OK, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
-        assertSays(Exit.OK, "days.* is a date",
+        assertSays(Exit.FAILED, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
+        assertSays(Exit.FAILED, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
+        assertSays(Exit.FAILED, "days.* is a date",
                 say("{\"at\":null,\"days\":[20260304]}", "produce", "charges", "--encode"));
+        ok("{\"at\":1772618400}", "produce", "charges", "--encode", "--time-unit", "ms");
+
+        assertEquals("at\n" + "2026-03-04T10:00:00Z\n".repeat(2) + "1970-01-21T12:23:38.400Z\n",
+                read("charges", "-o", "csv", "--columns", "at"));
     }
 
     @Test

@@ -35,12 +35,11 @@ public final class InputValues {
     private final ZoneId zone;
     private final Consumer<String> notice;
     private final Set<String> reported = new HashSet<>();
-    private final Set<String> doubted = new HashSet<>();
     private final Set<String> zoned = new HashSet<>();
 
     /// @param given what the user says that the numbers count; null if they have not said it
-    /// @param notice is told once for each field how its numbers are read, and once if one probably means another time.
-    ///     If it is null, such a number is refused.
+    /// @param notice is told once for each field how its times are read. If it is null, a time whose offset is in
+    ///     doubt is refused.
     public InputValues(EpochUnit given, Consumer<String> notice) {
         this(given, null, notice);
     }
@@ -113,8 +112,9 @@ public final class InputValues {
             return time.atZone(ZoneOffset.UTC);
         }
         if (zone.getRules().getValidOffsets(time).size() != 1 && zoned.add(field)) {
-            doubt(field, " has " + time + ", which " + zone + " repeats or skips when its clocks change; such times get"
-                    + " the offset from before the change");
+            String doubt = field + " has " + time + ", which " + zone + " repeats or skips when its clocks change";
+            if (notice == null) throw new IllegalArgumentException(doubt);
+            notice.accept("warning: " + doubt + "; such times get the offset from before the change");
         }
         return time.atZone(zone);
     }
@@ -130,8 +130,10 @@ public final class InputValues {
         }
         String doubt = own.doubtAbout(number);
         if (doubt != null) {
-            doubt(field, ": " + doubt + "; write it in ISO 8601, or name its unit with moldau produce --time-unit");
-        } else if (EpochUnit.likelyOf(number) != own) {
+            throw new IllegalArgumentException(field + ": " + doubt
+                    + "; write it in ISO 8601, or name its unit with moldau produce --time-unit");
+        }
+        if (EpochUnit.likelyOf(number) != own) {
             report(field, number, own.toString(), Objects.toString(own.time(number), "thousands of years away"));
         }
         return number;
@@ -141,15 +143,10 @@ public final class InputValues {
         if (number.abs().compareTo(DAYS_MAX) <= 0) {
             report(field, number, "days", LocalDate.ofEpochDay(number.longValue()).toString());
         } else if (number.abs().compareTo(NEVER) != 0 && number.compareTo(NEVER.add(BigDecimal.ONE).negate()) != 0) {
-            doubt(field, " is a date, and " + number + " days from 1970 are thousands of years; write it like"
-                    + " 2026-03-04");
+            throw new IllegalArgumentException(field + " is a date, and " + number
+                    + " days from 1970 are thousands of years; write it like 2026-03-04");
         }
         return number;
-    }
-
-    private void doubt(String field, String text) {
-        if (notice == null) throw new IllegalArgumentException(field + text);
-        if (doubted.add(field)) notice.accept("warning: " + field + text);
     }
 
     private void report(String field, BigDecimal number, String unit, String result) {
