@@ -179,24 +179,36 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
-    void anExportedTombstoneStaysOneWithASchemaAndWithoutTheColumnOfWholeValues() throws IOException {
+    void anEmptyRowIsATombstoneOnlyWithTheColumnOfWholeValuesOrTheOption() throws IOException {
         register("people-value", "person.avsc", """
                 {"type":"record","name":"Person","fields":[{"name":"name","type":"string"}]}""");
-        // Release 0.4.0 exports a tombstone like this.
-        fill("people", """
+        String rows = """
                 _timestamp,_partition,_offset,_key,name
                 2026-03-01T12:00:00Z,0,0,a,""
                 2026-03-01T12:00:01Z,0,1,a,
-                """, "--csv", "--encode");
+                """;
+        fill("people", rows, "--csv", "--encode", "--tombstone");
+        Said unasked = say(rows, "produce", "people", "--csv", "--encode");
         ok(read("people", "-o", "csv"), "produce", "people", "--csv", "--encode");
 
         Said selected = say(sql("from people"), "produce", "people", "--csv", "--encode");
         Said narrow = say(read("people", "-o", "csv", "--columns", "_timestamp,_partition,_offset,_key,age"),
                 "produce", "people", "--csv");
 
+        assertTrue(unasked.err().contains("line 3: the row has no fields"), unasked.err());
         assertTrue(selected.err().contains("line 3: the row has no fields"), selected.err());
         assertTrue(narrow.err().contains("line 2: the row has no fields"), narrow.err());
         assertEquals("t\nfalse\ntrue\nfalse\ntrue\n", sql("select _value is null t from people order by _offset"));
+    }
+
+    @Test
+    void recordsBehindThoseThatGaveTheColumnsComeBackAsTheyWere() {
+        fill("long", "a {\"n\":1}\n".repeat(10_000) + "b \nc text\nd {\"other\":2}\n", "-f", "%k %v\\n", "--tombstone");
+
+        fill("long-again", read("long", "-o", "csv"), "--csv");
+
+        assertEquals("_key\nb\n", sql("select _key from \"long-again\" where _value is null"));
+        assertEquals(read("long", "-f", "%k %v\\n"), read("long-again", "-f", "%k %v\\n"));
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.registry.format.DataType;
@@ -57,11 +56,6 @@ public final class CsvColumns {
         return RESERVED.contains(name);
     }
 
-    /// Whether the columns begin as those of an export of whole records.
-    public static boolean beginsWithRecordParts(List<String> names) {
-        return names.size() >= RECORD_PARTS.size() && names.subList(0, RECORD_PARTS.size()).equals(RECORD_PARTS);
-    }
-
     /// Adds the columns that this record needs. All calls come before [#names].
     public void widen(RecordFields record) {
         if (isChosen) return;
@@ -70,6 +64,11 @@ public final class CsvColumns {
             if (columns.putIfAbsent(each, FieldPath.ofValue(each)) == null) nameChars += each.length();
         }
         additions.addAll(additions(record).keySet());
+    }
+
+    /// Adds `_value` for records that [#widen] will not see, which may be tombstones or have other fields.
+    public void expectOthers() {
+        if (!isChosen) additions.add(VALUE);
     }
 
     private static boolean canBeColumn(String name) {
@@ -148,12 +147,6 @@ public final class CsvColumns {
     public String row(RecordFields record, CsvCells writer) {
         var row = new ArrayList<>(columns.size());
         columns.forEach((name, path) -> row.add(cell(record, name, path)));
-        // Quotes around the partition keep an import from taking a value that has no column for a tombstone.
-        boolean isLeftOut = record.record().value() != null && !additions.contains(VALUE)
-                && row.stream().skip(RECORD_PARTS.size()).allMatch(Objects::isNull);
-        if (isLeftOut && beginsWithRecordParts(List.copyOf(columns.keySet()))) {
-            row.set(RECORD_PARTS.indexOf(PARTITION), String.valueOf(record.record().partition()));
-        }
         Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
         for (String each : additions) row.add(cells.get(each));
         return writer.row(names(), row, name -> columns.get(name).typeIn(record) != DataType.Simple.ANY);

@@ -151,7 +151,6 @@ public final class CsvFile {
         var first = new ArrayList<CsvRow>(1);
         var unclearTimes = new ArrayList<CsvRow>(1);
         var units = new CsvTimes.UnitReport(times, notice);
-        var tombstones = new ArrayList<CsvRow>(1);
         var overridden = new ArrayList<CsvRow>(1);
         boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
         Set<String> known = Set.copyOf(names);
@@ -163,10 +162,6 @@ public final class CsvFile {
                 notice.accept(times.unclearNotice(row.line()));
             }
             if (timeIndex >= 0) units.see(row.line(), timePlace, row.cells().get(timeIndex).strip());
-            if (tombstones.isEmpty() && valueIndex < 0 && !emptyIsTombstone && isWholeRecord(row) && isEmpty(row)) {
-                tombstones.add(row);
-                notice.accept("line " + row.line() + " has no fields; such rows of an export are tombstones");
-            }
             if (overridden.isEmpty() && isExport && whole(row, valueIndex) != null && !isEmpty(row)) {
                 overridden.add(row);
                 notice.accept("line " + row.line() + " has its whole value in " + CsvColumns.VALUE + "; changes to the"
@@ -339,7 +334,7 @@ public final class CsvFile {
             if (isKept) fields.put(columns.get(i).name, value);
         }
         boolean isEmpty = isEmpty(row);
-        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0 || isWholeRecord(row))) return null;
+        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0)) return null;
         if (isEmpty && isExport) {
             // A tombstone would delete its key from a compacted topic.
             throw CsvProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
@@ -366,14 +361,6 @@ public final class CsvFile {
         return !namesFields && IntStream.range(0, names.size())
                 .filter(i -> isField(names.get(i)) && (isExport || i != keyIndex && i != timeIndex))
                 .allMatch(i -> row.cells().get(i).isEmpty() && !isQuotedAsText(row, i));
-    }
-
-    /// Whether `consume` or the console exported this row, so that it holds a complete record. An empty row is then a
-    /// tombstone even without the column `_value`, which exports of release 0.4.0 lack. Exports of `select *` have the
-    /// same columns but may omit values. They are recognized by a space instead of the `T` in the timestamp.
-    private boolean isWholeRecord(CsvRow row) {
-        return CsvColumns.beginsWithRecordParts(names) && row.cells().getFirst().indexOf('T') > 0
-                && !row.quoted().get(names.indexOf(CsvColumns.PARTITION));
     }
 
     /// The names of the fields that the column `_nulls` or `_nonfinite` lists.

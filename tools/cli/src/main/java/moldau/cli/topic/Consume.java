@@ -326,7 +326,8 @@ public final class Consume {
                 unprinted.forEach(consumer::seek);
             }
             consumer.pause(unprinted.keySet());
-            if (records.isEmpty()) printer.pause();
+            // An empty poll before a known end is no pause, so that the columns of an export do not depend on timing.
+            if (records.isEmpty() && to == null) printer.pause();
             else printer.flush();
         }
 

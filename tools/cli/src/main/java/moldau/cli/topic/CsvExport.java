@@ -46,8 +46,15 @@ final class CsvExport {
         return bytes == null ? 0 : bytes.length;
     }
 
-    /// Prints the header and the records that were held back, if there are any.
+    /// Prints the header and the records that were held back, if there are any, although more records may follow.
     void flush() {
+        if (held == null || held.isEmpty()) return;
+        columns.expectOthers();
+        finish();
+    }
+
+    /// As [#flush], after the last record.
+    void finish() {
         if (held == null || held.isEmpty()) return;
         terminal.out().println(cells.header(columns.names()));
         held.forEach(this::printRow);
@@ -68,7 +75,7 @@ final class CsvExport {
         hasWarned = true;
         Received record = fields.record();
         terminal.err().println("% the record at offset " + record.offset() + " of " + record.topic() + "-"
-                + record.partition() + " has parts that the first records did not have, and they are left out; name"
-                + " all columns with --columns, where _value is the whole value and _headers has the headers");
+                + record.partition() + " has headers, which the first records did not have, and they are left out;"
+                + " name all columns with --columns, where _value is the whole value and _headers has the headers");
     }
 }

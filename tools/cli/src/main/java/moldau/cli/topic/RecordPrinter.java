@@ -90,6 +90,7 @@ final class RecordPrinter {
 
     /// Called after the last record.
     void finish() {
+        if (csv != null) csv.finish();
         pause();
         if (csv != null) csv.tellCells(true);
         decoding.tellUnread();
