@@ -26,6 +26,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
     <dependency><groupId>com.maxmind.db</groupId><artifactId>maxmind-db</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><scope>test</scope></dependency>

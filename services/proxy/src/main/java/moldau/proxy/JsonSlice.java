@@ -1,14 +1,14 @@
 package moldau.proxy;
 
 import java.nio.charset.StandardCharsets;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import moldau.base.Printable;
+import moldau.registry.format.TimeText;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -64,12 +64,10 @@ record JsonSlice(byte[] body, int from, int to) {
         /// A time in ISO 8601, or in milliseconds since 1970.
         long timeMs(String name, long otherwise) {
             if (!get(name).isString()) return number(name, otherwise, Long.MAX_VALUE);
-            try {
-                long ms = OffsetDateTime.parse(get(name).string()).toInstant().toEpochMilli();
-                if (ms >= 0) return ms;
-            } catch (DateTimeParseException | ArithmeticException _) {
-                // The message below covers this too.
-            }
+            Instant time = TimeText.parseWithOffset(get(name).string());
+            boolean fits = time != null && !time.isBefore(Instant.EPOCH)
+                    && !time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE));
+            if (fits) return time.toEpochMilli();
             throw new ProxyError(ProxyError.INVALID, name + " must be a time since 1970, such as 2026-03-01T12:00:00Z");
         }
 

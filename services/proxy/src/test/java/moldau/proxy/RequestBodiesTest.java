@@ -45,6 +45,18 @@ class RequestBodiesTest {
     }
 
     @Test
+    void aTimeIsReadAsDatabasesWriteItButNeedsItsOffset() {
+        assertEquals(1_772_618_400_000L, timeMs("2026-03-04 11:00:00+01"));
+        for (String each : List.of("2026-03-04T10:00:00", "1969-12-31T23:59:59Z", "+999999999-01-01T00:00Z")) {
+            assertThrows(ProxyError.class, () -> timeMs(each), each);
+        }
+    }
+
+    private static long timeMs(String text) {
+        return JsonSlice.of(("{\"t\":\"" + text + "\"}").getBytes(UTF_8)).members().timeMs("t", 0);
+    }
+
+    @Test
     void aMistakeNamesItsLine() {
         assertRefused("line 2 is not valid JSON", "{}\n{\"a\":1\n{}\n".getBytes(UTF_8));
         assertRefused("line 3 is not valid JSON", "{}\n\nname,total\n".getBytes(UTF_8));

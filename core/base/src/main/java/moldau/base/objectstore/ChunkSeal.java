@@ -17,6 +17,7 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
+import moldau.base.tls.Pem;
 
 /// Encrypts the chunks of one segment, or of one file of a backup, with AES-256-GCM under a key of its own. That key
 /// stands in a manifest, protected by one of the operator's RSA keys.
@@ -46,20 +47,12 @@ public final class ChunkSeal {
     /// Reads an RSA pair from the texts of two PEM files.
     public static KeyPair keyPair(String publicPem, String privatePem) throws GeneralSecurityException {
         KeyFactory rsa = KeyFactory.getInstance("RSA");
-        var pair = new KeyPair(rsa.generatePublic(new X509EncodedKeySpec(der(publicPem, "PUBLIC KEY"))),
-                rsa.generatePrivate(new PKCS8EncodedKeySpec(der(privatePem, "PRIVATE KEY"))));
+        var pair = new KeyPair(rsa.generatePublic(new X509EncodedKeySpec(Pem.der(publicPem, "PUBLIC KEY"))),
+                rsa.generatePrivate(new PKCS8EncodedKeySpec(Pem.der(privatePem, "PRIVATE KEY"))));
         // Test a round trip now. Otherwise mismatched keys would be noticed only after the local copy was deleted.
         rsa(Cipher.DECRYPT_MODE, pair.getPrivate()).doFinal(
                 rsa(Cipher.ENCRYPT_MODE, pair.getPublic()).doFinal(new byte[32]));
         return pair;
-    }
-
-    private static byte[] der(String pem, String label) throws GeneralSecurityException {
-        String begin = "-----BEGIN " + label + "-----";
-        int from = pem.indexOf(begin);
-        int to = pem.indexOf("-----END " + label, Math.max(0, from));
-        if (from < 0 || to < 0) throw new GeneralSecurityException("a file lacks the line " + begin);
-        return Base64.getMimeDecoder().decode(pem.substring(from + begin.length(), to));
     }
 
     private static Cipher rsa(int mode, Key key) throws GeneralSecurityException {

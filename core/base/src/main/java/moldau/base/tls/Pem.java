@@ -22,7 +22,7 @@ import javax.crypto.spec.PBEKeySpec;
 
 /// Keys and certificates as text (RFC 7468): a private key in PKCS #8, encrypted or not, and any
 /// number of certificates.
-final class Pem {
+public final class Pem {
     private static final Pattern PART = Pattern.compile(
             "-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]*)-----END \\1-----");
     private static final List<String> KEY_TYPES = List.of("RSA", "EC", "EdDSA", "DSA");
@@ -38,6 +38,12 @@ final class Pem {
             parts.add(new Part(matcher.group(1), Base64.getMimeDecoder().decode(matcher.group(2))));
         }
         return parts;
+    }
+
+    /// The bytes of the first part with this label, such as `PUBLIC KEY`.
+    public static byte[] der(String text, String label) throws GeneralSecurityException {
+        for (Part each : parts(text)) if (each.label.equals(label)) return each.bytes;
+        throw new GeneralSecurityException("a file lacks the line -----BEGIN " + label + "-----");
     }
 
     /// Parses all certificates in the text, in order.

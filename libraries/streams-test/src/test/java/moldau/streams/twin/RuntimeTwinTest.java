@@ -15,9 +15,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
-import moldau.streams.engine.store.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,7 +131,7 @@ class RuntimeTwinTest {
                 }
                 runAgain.increment();
             } finally {
-                Trees.delete(home.resolve(id));
+                FileTree.delete(home.resolve(id));
             }
         }
         throw new AssertionError(name + " processes records twice in each of " + ATTEMPTS + " runs");

@@ -12,7 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.registry.format.DataType;
+import moldau.registry.format.EpochUnit;
 import moldau.registry.format.LogicalType;
+import moldau.registry.format.TimeText;
 import moldau.registry.json.PlainJson;
 
 /// One comparison of a [Where], such as `total > 100`. It remembers whether any record could be compared at all, so

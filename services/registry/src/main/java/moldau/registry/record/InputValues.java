@@ -19,6 +19,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
 import moldau.registry.format.DataType;
+import moldau.registry.format.EpochUnit;
+import moldau.registry.format.TimeText;
 
 /// Fits what people and programs write to the times and floats of a schema. Times are read by [TimeText]. Numbers for
 /// times are checked, because Avro would read any number in the field's own unit, so that Unix seconds would become a
@@ -87,7 +89,7 @@ public final class InputValues {
             return NumberText.notFinite(text) instanceof Double number ? number : text;
         }
         // Which of several times is meant shows only in the spelling.
-        OffsetDateTime time = type.branches().size() > 1 ? null : TimeText.withOffset(text);
+        OffsetDateTime time = type.branches().size() > 1 ? null : TimeText.keepingOffset(text);
         if (time == null) return text;
         if (type == DataType.Simple.DATE) {
             boolean isDay = time.toLocalTime().equals(LocalTime.MIDNIGHT) && time.getOffset().equals(ZoneOffset.UTC);

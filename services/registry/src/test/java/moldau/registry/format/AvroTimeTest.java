@@ -1,14 +1,28 @@
 package moldau.registry.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Random;
+import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.junit.jupiter.api.Test;
 
 class AvroTimeTest {
+    @Test
+    void aTimestampIsReadAsDatabasesWriteItButNeedsItsOffset() {
+        LogicalType millis = LogicalTypes.timestampMillis();
+        for (String each : List.of("2026-03-04T10:00:00Z", "2026-03-04 11:00:00+01", "2026-03-04 11:00 +0100",
+                "2026-03-04 10:00:00 UTC")) {
+            assertEquals(1_772_618_400_000L, AvroTime.number(millis, each), each);
+        }
+        assertNull(AvroTime.number(millis, "2026-03-04T10:00:00"));
+        assertEquals(Long.MAX_VALUE, AvroTime.number(millis, (String) AvroTime.shown(millis, Long.MAX_VALUE)));
+    }
+
     @Test
     void aTimestampIsSpelledAsJavaSpellsAnInstant() {
         var random = new Random(1);

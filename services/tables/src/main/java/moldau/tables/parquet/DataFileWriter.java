@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.tables.place.TableFiles;
 import moldau.tables.round.TableUpkeep;
 import moldau.tables.rows.RecordColumns;
@@ -89,7 +90,7 @@ public final class DataFileWriter {
                 if (keys != null) keys.add(database, written.getLast(), each);
             }
         }
-        WorkFolder.delete(folder);
+        FileTree.delete(folder);
         return written;
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import moldau.base.os.FileTree;
 import org.duckdb.DuckDBDriver;
 
 /// DuckDB and its temporary files, for one round. It loads no extension, and reaches only the `WorkFolder`.
@@ -104,7 +105,7 @@ public final class RoundDatabase implements AutoCloseable {
         try {
             if (connection != null) connection.close();
         } finally {
-            WorkFolder.delete(folder);
+            FileTree.delete(folder);
         }
     }
 }

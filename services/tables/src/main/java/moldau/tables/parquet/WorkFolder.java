@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 
 /// The local directory of one process, for the files of the current round. Nothing in it is needed after a restart.
 public final class WorkFolder implements AutoCloseable {
@@ -40,7 +40,7 @@ public final class WorkFolder implements AutoCloseable {
     private static void deleteIfAbandoned(Path other) {
         if (!Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)) return;
         try (var held = FileChannel.open(other.resolve(LOCK), StandardOpenOption.WRITE)) {
-            if (held.tryLock() != null) delete(other);
+            if (held.tryLock() != null) FileTree.delete(other);
         } catch (IOException | UncheckedIOException | OverlappingFileLockException _) {
             // It is another user's, or in use.
         }
@@ -53,7 +53,7 @@ public final class WorkFolder implements AutoCloseable {
     Path emptyFolder(String name) throws IOException {
         // A cleaner of temporary directories may have deleted that of a table which has long been stopped.
         if (!Files.exists(path)) Files.createDirectory(path, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-        delete(path.resolve(name));
+        FileTree.delete(path.resolve(name));
         return Files.createDirectory(path.resolve(name));
     }
 
@@ -66,17 +66,10 @@ public final class WorkFolder implements AutoCloseable {
         }
     }
 
-    static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) return;
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path each : files.sorted(Comparator.reverseOrder()).toList()) Files.deleteIfExists(each);
-        }
-    }
-
     @Override
     public void close() throws IOException {
         try (lock) {
-            delete(path);
+            FileTree.delete(path);
         }
     }
 }

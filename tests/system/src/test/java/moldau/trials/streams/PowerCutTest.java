@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
+import moldau.base.os.FileTree;
 import moldau.client.Admin;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.streams.KafkaStreams;
-import moldau.streams.engine.store.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -86,9 +86,9 @@ class PowerCutTest {
 
     private void runUntil(Moment moment, Path log) throws Exception {
         Path state = disk.path().resolve("state/cut");
-        if (moment != Moment.COMMITTING && moment != Moment.ARCHIVING) Trees.delete(state.resolve("0_0"));
+        if (moment != Moment.COMMITTING && moment != Moment.ARCHIVING) FileTree.delete(state.resolve("0_0"));
         if (moment == Moment.RESTORING || moment == Moment.JUST_RESTORED) {
-            Trees.delete(disk.path().resolve("snapshots"));
+            FileTree.delete(disk.path().resolve("snapshots"));
         }
         Process process = CountingProcess.start(settings(disk.path()), log);
         try {
@@ -154,7 +154,7 @@ class PowerCutTest {
             assertEquals(KEYS + written, rows.values().stream().mapToLong(Long::longValue).sum(), what);
             System.out.println(what + ": " + restored + " records were restored");
         }
-        Trees.delete(copy);
+        FileTree.delete(copy);
     }
 
     private Map<String, Long> fold() {

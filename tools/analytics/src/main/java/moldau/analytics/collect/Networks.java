@@ -1,37 +1,35 @@
 package moldau.analytics.collect;
 
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.util.List;
+import org.eclipse.jetty.util.InetAddressSet;
 
 /// A set of IP addresses.
 final class Networks {
-    private record Network(byte[] address, int prefixBits) {
-        boolean contains(byte[] other) {
-            return other.length == address.length && new BigInteger(1, address).xor(new BigInteger(1, other))
-                    .bitLength() <= address.length * Byte.SIZE - prefixBits;
-        }
-    }
-
-    private final List<Network> networks;
+    private final InetAddressSet networks = new InetAddressSet();
 
     /// @param networks addresses, or networks such as `10.0.0.0/8`
     /// @param what describes an entry in error messages, such as "a trusted proxy"
     /// @throws IllegalArgumentException if an entry is neither an address nor a network
     Networks(List<String> networks, String what) {
-        this.networks = networks.stream().map(each -> network(each, what)).toList();
+        for (String each : networks) {
+            try {
+                this.networks.add(pattern(each));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(what + " is an IP address, or the first address of a network with"
+                        + " its prefix length, such as 10.0.0.0/8, not '" + each + "'", e);
+            }
+        }
     }
 
-    private static Network network(String text, String what) {
+    /// Lets only literals through, because Jetty would ask DNS for a name.
+    private static String pattern(String text) {
         String[] parts = text.strip().split("/", 2);
         InetAddress address = literal(parts[0]);
-        if (address != null && (parts.length == 1 || parts[1].matches("\\d{1,3}"))) {
-            int bits = address.getAddress().length * Byte.SIZE;
-            int prefixBits = parts.length == 1 ? bits : Integer.parseInt(parts[1]);
-            if (prefixBits <= bits) return new Network(address.getAddress(), prefixBits);
+        if (address == null || parts.length > 1 && !parts[1].matches("\\d{1,3}")) {
+            throw new IllegalArgumentException(text);
         }
-        throw new IllegalArgumentException(what + " is an IP address or a network such as 10.0.0.0/8, not '"
-                + text + "'");
+        return address.getHostAddress() + (parts.length > 1 ? "/" + parts[1] : "");
     }
 
     /// Parses an IP address, with or without a port, and never asks DNS.
@@ -49,6 +47,6 @@ final class Networks {
 
     /// @param address null is in no network
     boolean contains(InetAddress address) {
-        return address != null && networks.stream().anyMatch(network -> network.contains(address.getAddress()));
+        return address != null && networks.test(address);
     }
 }

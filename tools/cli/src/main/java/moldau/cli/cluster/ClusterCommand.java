@@ -3,10 +3,9 @@ package moldau.cli.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.cli.local.Launcher;
 import moldau.cli.local.LocalCluster;
 import moldau.cli.local.LocalNode;
@@ -194,8 +193,8 @@ public final class ClusterCommand {
     }
 
     private static void delete(Path folder) {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        try {
+            FileTree.delete(folder);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED",
                     folder + " could not be deleted: " + e.getMessage());

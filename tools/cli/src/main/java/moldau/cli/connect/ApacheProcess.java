@@ -1,9 +1,10 @@
 package moldau.cli.connect;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,19 +72,14 @@ final class ApacheProcess implements AutoCloseable {
     String save(Map<String, String> settings) {
         var properties = new Properties();
         properties.putAll(settings);
-        var text = new StringWriter();
+        // Apache reads the file as ISO 8859-1. Properties escapes other characters only when it writes to a stream.
+        var ascii = new ByteArrayOutputStream();
         try {
-            properties.store(text, null);
+            properties.store(ascii, null);
         } catch (IOException impossible) {
             throw new AssertionError(impossible);
         }
-        // Apache reads the file as ISO 8859-1, so every other character needs its escape.
-        var ascii = new StringBuilder();
-        for (char each : text.toString().toCharArray()) {
-            if (each < 127) ascii.append(each);
-            else ascii.append("\\u%04x".formatted((int) each));
-        }
-        return write(WORKER_FILE, ascii.toString());
+        return write(WORKER_FILE, ascii.toString(StandardCharsets.US_ASCII));
     }
 
     private String write(String name, String text) {

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.cli.options.Arguments;
-import moldau.registry.record.EpochUnit;
+import moldau.registry.format.EpochUnit;
+import moldau.registry.format.TimeText;
 import moldau.registry.record.RecordFields;
-import moldau.registry.record.TimeText;
 
 /// How the cells of the time column are read, and the values of a time field in JSON.
 ///

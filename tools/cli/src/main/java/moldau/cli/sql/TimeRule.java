@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.registry.format.LogicalType;
 import moldau.registry.format.LogicalType.Kind;
-import moldau.registry.record.TimeText;
+import moldau.registry.format.TimeText;
 
 /// Decides for each operation of a query how it takes a [SpelledTime]. There are three outcomes, and none is silently
 /// wrong:

@@ -13,7 +13,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.JsonObject;
 import moldau.client.Event;
-import moldau.registry.record.TimeText;
+import moldau.registry.format.TimeText;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;

@@ -10,8 +10,8 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
+import moldau.registry.format.EpochUnit;
 import moldau.registry.json.NotFinite;
-import moldau.registry.record.EpochUnit;
 
 /// Makes the records of an input's lines.
 ///

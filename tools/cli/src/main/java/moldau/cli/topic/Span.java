@@ -19,7 +19,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.net.TimeLookup;
-import moldau.registry.record.EpochUnit;
+import moldau.registry.format.EpochUnit;
 import moldau.wire.Errors;
 
 /// Which offsets to read, as `-o` says it:

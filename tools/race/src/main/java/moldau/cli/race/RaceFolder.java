@@ -8,11 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 
 /// Owns a benchmark's working directory and child processes, and cleans both up at the end or after Ctrl-C. The
 /// processes' logs are kept.
@@ -102,10 +101,7 @@ final class RaceFolder implements AutoCloseable {
     /// Deletes a directory with all that it holds, if it exists. Calls take turns, because after an interrupt both the
     /// shutdown hook and the benchmark itself delete the nodes' directories.
     static synchronized void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) return;
-        try (Stream<Path> all = Files.walk(directory)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
-        }
+        FileTree.delete(directory);
     }
 
     private synchronized void clear() {

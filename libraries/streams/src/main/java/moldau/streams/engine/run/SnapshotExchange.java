@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
+import moldau.base.os.FileTree;
 import moldau.base.settings.Settings;
 import moldau.client.TopicPartition;
 import moldau.client.common.config.ConfigException;
@@ -26,7 +27,6 @@ import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.snapshot.SnapshotServer;
 import moldau.streams.engine.snapshot.SnapshotSource;
 import moldau.streams.engine.store.Times;
-import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
@@ -236,7 +236,7 @@ final class SnapshotExchange implements SnapshotSource {
         if (!brokenOff.remove(task)) return;
         backgroundWork.put(task, submit(() -> {
             try {
-                Trees.delete(folder.incoming(task));
+                FileTree.delete(folder.incoming(task));
             } catch (IOException failure) {
                 LOG.warn("The incomplete snapshot of task {} could not be deleted", task, failure);
             }

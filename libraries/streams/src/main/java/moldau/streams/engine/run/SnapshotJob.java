@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Clock;
+import moldau.base.os.FileTree;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
@@ -25,7 +26,6 @@ import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFetch;
 import moldau.streams.engine.snapshot.SnapshotOffer;
 import moldau.streams.engine.store.DiskOffsets;
-import moldau.streams.engine.store.Trees;
 import moldau.streams.engine.task.RemainingTime;
 import moldau.streams.engine.task.RestoreStatus;
 import moldau.streams.processor.TaskId;
@@ -133,7 +133,7 @@ final class SnapshotJob implements Runnable {
                 // Keep a partial download only if the disk still has room to restore the stores from their changelogs.
                 isBrokenOff = fetched == null && hasBegun() && freeBytes() > offeredBytes;
             }
-            if (fetched == null && !isCancelled && !isBrokenOff) Trees.delete(exchange.folder().incoming(task));
+            if (fetched == null && !isCancelled && !isBrokenOff) FileTree.delete(exchange.folder().incoming(task));
         } catch (IOException | Refused | Unreachable | InterruptedException failure) {
             if (!isCancelled) LOG.warn("Task {} restores from its changelogs, because it got no snapshot: {}", task,
                     failure.toString());

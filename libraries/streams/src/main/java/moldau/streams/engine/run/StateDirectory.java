@@ -26,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.os.DurableFile;
+import moldau.base.os.FileTree;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.store.Trees;
@@ -105,7 +106,7 @@ final class StateDirectory implements AutoCloseable {
             }
             processId = readProcessId();
             try (var halfDeleted = Files.newDirectoryStream(path, "*" + Trees.GOING)) {
-                for (Path each : halfDeleted) Trees.delete(each);
+                for (Path each : halfDeleted) FileTree.delete(each);
             }
             new SnapshotFolder(path).recover(tasks());
             for (TaskId each : tasks()) {
@@ -351,7 +352,7 @@ final class StateDirectory implements AutoCloseable {
         try {
             for (TaskId each : tasks()) Trees.deleteAtOnce(of(each));
             Trees.deleteAtOnce(global());
-            Trees.delete(path.resolve(SnapshotFolder.NAME));
+            FileTree.delete(path.resolve(SnapshotFolder.NAME));
             Files.deleteIfExists(path.resolve(PROCESS));
             Files.deleteIfExists(path.resolve(MEMBERS));
             Files.deleteIfExists(path.resolve(TASKS));

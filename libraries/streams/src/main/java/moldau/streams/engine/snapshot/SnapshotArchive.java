@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.base.os.DurableFile;
-import moldau.streams.engine.store.Trees;
+import moldau.base.os.FileTree;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,7 +143,7 @@ public final class SnapshotArchive {
             if (!Thread.currentThread().isInterrupted()) for (Path each : written) Files.deleteIfExists(each);
             throw failure;
         } finally {
-            Trees.delete(made);
+            FileTree.delete(made);
         }
         prune(task);
         return true;

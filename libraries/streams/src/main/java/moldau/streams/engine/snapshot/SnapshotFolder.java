@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import moldau.base.os.DurableFile;
+import moldau.base.os.FileTree;
 import moldau.streams.engine.store.DiskChecksums;
 import moldau.streams.engine.store.DiskOffsets;
 import moldau.streams.engine.store.Trees;
@@ -58,7 +59,7 @@ public final class SnapshotFolder {
             if (!Files.exists(note)) continue;
             for (String each : Files.readAllLines(note)) {
                 Path store = of(task).resolve(each).normalize();
-                if (store.startsWith(of(task).normalize())) Trees.delete(store);
+                if (store.startsWith(of(task).normalize())) FileTree.delete(store);
             }
             Files.deleteIfExists(note);
         }
@@ -74,7 +75,7 @@ public final class SnapshotFolder {
 
     private void deleteIf(Predicate<Path> isToGo) throws IOException {
         if (!Files.isDirectory(path)) return;
-        for (Path each : inside(path)) if (isToGo.test(each)) Trees.delete(each);
+        for (Path each : inside(path)) if (isToGo.test(each)) FileTree.delete(each);
     }
 
     private static List<Path> inside(Path directory) throws IOException {
@@ -147,7 +148,7 @@ public final class SnapshotFolder {
                 DiskChecksums.verifyStore(incoming(task).resolve(each.directory()));
             }
         } catch (IOException corrupt) {
-            Trees.delete(incoming(task));
+            FileTree.delete(incoming(task));
             throw corrupt;
         }
     }
@@ -176,12 +177,12 @@ public final class SnapshotFolder {
         List<Path> files = new ArrayList<>();
         for (String each : directories) {
             Path store = of(task).resolve(each);
-            Trees.delete(store);
+            FileTree.delete(store);
             Files.createDirectories(store.getParent());
             Files.move(incoming(task).resolve(each), store, StandardCopyOption.ATOMIC_MOVE);
             files.addAll(files(store));
         }
-        Trees.delete(incoming(task));
+        FileTree.delete(incoming(task));
         return files;
     }
 

@@ -18,8 +18,8 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.zip.CRC32C;
+import moldau.base.os.FileTree;
 import moldau.client.TopicPartition;
-import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
@@ -173,7 +173,7 @@ public final class SnapshotServer implements AutoCloseable {
                     give(line, made.resolve(each.path()), each.bytes(), stores);
                 }
             } finally {
-                Trees.delete(made);
+                FileTree.delete(made);
             }
         }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.errors.ProcessorStateException;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -117,7 +118,7 @@ final class DiskFamilies {
         }
         File[] tables = directory.listFiles((_, name) -> name.endsWith(TABLE));
         if (tables != null) for (File each : tables) Files.deleteIfExists(each.toPath());
-        Trees.delete(directory.toPath());
+        FileTree.delete(directory.toPath());
     }
 
     private static String family(ValueLayout layout) {

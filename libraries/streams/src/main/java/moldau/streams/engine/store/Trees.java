@@ -1,14 +1,12 @@
 package moldau.streams.engine.store;
 
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
+import moldau.base.os.FileTree;
 
-/// Deletes directories with all that is in them, and makes their entries durable.
+/// Deletes directories so that a crash leaves no part of one under its name.
 public final class Trees {
     /// The name suffix of a directory that is being deleted.
     public static final String GOING = ".deleted";
@@ -22,28 +20,9 @@ public final class Trees {
 
     /// @param going the temporary name of the directory during the deletion
     public static void deleteAtOnce(Path tree, Path going) throws IOException {
-        delete(going);
+        FileTree.delete(going);
         if (!Files.exists(tree)) return;
         Files.move(tree, going, StandardCopyOption.ATOMIC_MOVE);
-        delete(going);
-    }
-
-    /// @param tree may be missing
-    public static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) return;
-        Files.walkFileTree(tree, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                Files.deleteIfExists(file);
-                return FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult postVisitDirectory(Path dir, IOException failure) throws IOException {
-                if (failure != null) throw failure;
-                Files.deleteIfExists(dir);
-                return FileVisitResult.CONTINUE;
-            }
-        });
+        FileTree.delete(going);
     }
 }

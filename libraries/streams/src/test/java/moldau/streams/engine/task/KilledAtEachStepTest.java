@@ -18,11 +18,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.engine.snapshot.ArchivedSnapshot;
 import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFolder;
-import moldau.streams.engine.store.Trees;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,7 +60,7 @@ class KilledAtEachStepTest {
             } catch (AssertionError | IOException | RuntimeException failure) {
                 throw new AssertionError("after a kill before step " + each, failure);
             }
-            Trees.delete(images.resolve(each));
+            FileTree.delete(images.resolve(each));
         }
         System.out.println(steps.size() + " kills were tried");
     }

@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import moldau.base.os.FileTree;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
-import moldau.streams.engine.store.Trees;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +56,7 @@ class KilledStoresTest {
             Program program = new Program(seed);
             for (int kill = 0; kill < KILLS_PER_PROGRAM; kill++) program.work(Step.values()[(seed + kill) % 6]);
             program.task.close(true);
-            Trees.delete(home.resolve("" + seed));
+            FileTree.delete(home.resolve("" + seed));
         }
     }
 
@@ -175,7 +175,7 @@ class KilledStoresTest {
                     }
                     if (sizes(directory).equals(before)) return to;
                 } catch (NoSuchFileException | UncheckedIOException _) {
-                    Trees.delete(to);
+                    FileTree.delete(to);
                 }
             }
         }

@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import moldau.base.os.FileTree;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serdes;
 import moldau.streams.StreamsConfig;
 import moldau.streams.Topology;
 import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.DiskOffsets;
-import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.LogAndContinueProcessingExceptionHandler;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.api.ContextualProcessor;
@@ -203,7 +203,7 @@ class TrustedFilesTest {
 
     /// @return the last offset of the logged store, and the numbers of keys in the logged and in the local one
     private List<Long> takeOver(String checkpoint) throws Exception {
-        Trees.delete(home.resolve("0_0"));
+        FileTree.delete(home.resolve("0_0"));
         writeAsKafkaStreams3("logged");
         writeAsKafkaStreams3("local");
         if (checkpoint != null) Files.writeString(home.resolve("0_0/.checkpoint"), checkpoint);

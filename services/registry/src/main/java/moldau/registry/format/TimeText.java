@@ -1,4 +1,4 @@
-package moldau.registry.record;
+package moldau.registry.format;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -23,11 +23,23 @@ public final class TimeText {
 
     /// @return null if the text is not a time; the start of the day for a date
     public static Instant parse(String text) {
-        return withOffset(text) instanceof OffsetDateTime time ? time.toInstant() : null;
+        return keepingOffset(text) instanceof OffsetDateTime time ? time.toInstant() : null;
+    }
+
+    /// Reads a time that must name its offset. It may also have any other form of ISO 8601 that Java reads, such as the
+    /// years beyond 9999 in which a decoded timestamp can lie.
+    ///
+    /// @return null if the text is no such time
+    public static Instant parseWithOffset(String text) {
+        try {
+            return hasOffset(text) ? parse(text) : OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+        } catch (DateTimeException e) {
+            return null;
+        }
     }
 
     /// As [#parse], and keeps the offset.
-    static OffsetDateTime withOffset(String text) {
+    public static OffsetDateTime keepingOffset(String text) {
         if (text.length() < DATE_LENGTH || text.charAt(4) != '-') return null;
         Matcher parts = TIME.matcher(text);
         if (!parts.matches()) return null;

@@ -1,4 +1,4 @@
-package moldau.registry.record;
+package moldau.registry.format;
 
 import java.math.BigDecimal;
 import java.time.Instant;
