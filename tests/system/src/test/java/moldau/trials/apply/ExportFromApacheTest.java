@@ -133,7 +133,19 @@ class ExportFromApacheTest {
                     .replace("earliest", "latest").replace("12.5", "50").replace("bob", "carol");
             apply(0, apache.bootstrap(), changed, "--prune", "--allow-data-loss");
             assertEquals(changed, apply(0, apache.bootstrap(), "", "--export"));
+            aSuspectedLockoutIsRefused(apache.bootstrap());
         }
+    }
+
+    /// Apache Kafka tells neither its nodes' principal nor the super users.
+    private static void aSuspectedLockoutIsRefused(String apache) {
+        apply(0, apache, "acls: [{principal: ANONYMOUS, allow: cluster-action, cluster: kafka-cluster}]");
+        String before = apply(0, apache, "", "--export");
+
+        String refusal = apply(1, apache, "acls: []", "--prune");
+
+        assertTrue(refusal.contains("User:ANONYMOUS would lose ClusterAction"), refusal);
+        assertEquals(before, apply(0, apache, "", "--export"));
     }
 
     private static NodeProcess apache(Path home, int[] ports, String withLogin) {
