@@ -1,4 +1,4 @@
-# Sourced by the scripts of this directory, after node.sh: the jars of a build, and their public classes.
+# Sourced by the scripts of this directory: the jars of the Moldau in the working directory, and their public API.
 
 MOLDAU_HOME=$PWD
 # shellcheck source=bin/launch.sh
@@ -13,9 +13,8 @@ short_java() {
     --sun-misc-unsafe-memory-access=allow "$@"
 }
 
-# Prints the class path of all libraries of a built checkout. It first builds those that the launcher leaves out.
-libraries_of() ( # CHECKOUT LIB_DIRECTORY
-  cd "$1" || return
+# Prints the class path of all libraries. It first builds those that the launcher leaves out.
+libraries_of_build() (
   version=$(sed -n 's#.*<revision>\(.*\)</revision>.*#\1#p' pom.xml)
   jars=() stale=
   add() { # MODULE ARTIFACT [FURTHER_SOURCES...]
@@ -29,16 +28,17 @@ libraries_of() ( # CHECKOUT LIB_DIRECTORY
   add libraries/kafka-jars/kafka-streams-test-utils moldau-kafka-streams-test-utils \
     libraries/{streams-test,kafka-jars/renamer}/src/main
   [ -z "$stale" ] || JAVA_HOME=$JDK mvn -B -ntp -q -Dmaven.test.skip=true -pl "$stale" -am package >&2 || return
-  printf '%s:' "${jars[@]}" "$2/adapter/moldau-kafka-clients.jar" "$2"/*.jar
+  printf '%s:' "${jars[@]}" "$LIB/adapter/moldau-kafka-clients.jar" "$LIB"/*.jar
   class_path_of provided
 )
 
-# Writes one jar with those classes of Moldau's jars that libraries/public-api.txt covers, and their names into JAR.txt.
-pack_public() ( # CLASS_PATH JAR
-  mkdir "$2.classes" && cd "$2.classes" || return
-  tr : '\n' <<< "$1" | grep '/moldau-[^/]*$' | while read -r jar; do
-    unzip -Z1 "$jar" | only_public | xargs -r unzip -q -o "$jar" || exit
-  done || return
-  find . -name '*.class' ! -name package-info.class | sed 's#^\./##; s/\.class$//; s#/#.#g' > "$2.txt"
-  "$JDK/bin/jar" --create --no-compress --file "$2" .
-)
+# Prints the paths of those classes of Moldau's jars that libraries/public-api.txt covers.
+public_classes() { # CLASS_PATH
+  tr : '\n' <<< "$1" | grep '/moldau-[^/]*$' | xargs -d '\n' -n 1 unzip -Z1 | only_public \
+    | grep -v /package-info.class | sort -u
+}
+
+# Writes the public classes without their code into DIRECTORY/public.jar, and their supertypes into supertypes.jar.
+write_declarations() { # CLASS_PATH DIRECTORY
+  mkdir "$2" && public_classes "$1" | short_java -cp "$1" "${BASH_SOURCE[0]%/*}/Declarations.java" "$2"
+}

@@ -11,7 +11,7 @@ await() { # DESCRIPTION COMMAND...
   local deadline=$((SECONDS + 180))
   until "${@:2}"; do
     ((SECONDS < deadline)) || { echo "gave up waiting until $1" >&2; return 1; }
-    sleep 0.3
+    sleep 0.1
   done
 }
 
@@ -46,9 +46,24 @@ stop_node() { # SIGNAL
   wait "$NODE_PID" 2> /dev/null || true
 }
 
-moldau() { timeout 180 ./moldau "$@" -b "$ADDRESS"; }
+run_command() { timeout 180 ./moldau "$@"; }
 
-kafka() { timeout 180 "bin/kafka-$1.sh" --bootstrap-server "$ADDRESS" "${@:2}"; } # TOOL ARGUMENT...
+moldau() { run_command "$@" -b "$ADDRESS"; }
+
+kafka() { run_command "kafka-$1" --bootstrap-server "$ADDRESS" "${@:2}"; } # TOOL ARGUMENT...
+
+# Unlike `moldau run`, this gives the program RocksDB, Connect's API, Iceberg and DuckDB.
+run_program() ( # FILE ARGUMENT...
+  local jars=${MOLDAU_LIB:-$PWD/tools/cli/target/dist/lib}
+  MOLDAU_HOME=$(cd "${BASH_SOURCE[0]%/*}/../.." && pwd)
+  # shellcheck source=bin/launch.sh
+  . "$MOLDAU_HOME/bin/launch.sh"
+  # shellcheck source=.ci/public-api.sh
+  . "$MOLDAU_HOME/.ci/public-api.sh"
+  find_jdk
+  timeout 300 "$JDK/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED \
+    -cp "$jars/*:$jars/sql/*:$jars/tables/*:$(class_path_of provided)" "$@"
+)
 
 records() { moldau consume "$1" --from-beginning --exit "${@:2}"; } # TOPIC [OPTION...]
 
@@ -70,7 +85,7 @@ offsets_of() { # TOOL GROUP
 # A node that has just started may still be loading its coordinators and its remote log metadata.
 reads_as_expected() { # RECIPE_DIRECTORY DIRECTORY
   for _ in 1 2 3; do
-    read_back "$2" 2> "$SCRATCH/errors" | diff "$1/expected.txt" - > "$SCRATCH/difference"
+    read_back "$2" < /dev/null 2> "$SCRATCH/errors" | diff "$1/expected.txt" - > "$SCRATCH/difference"
     [ "${PIPESTATUS[1]}" != 0 ] || return 0
     sleep 2
   done

@@ -1,20 +1,10 @@
 # The commands that the lines of questions.txt use.
 set -o pipefail
 
-# Has CommandServer run a command. The input is read first, so the commands of a pipeline run in order.
-moldau() {
-  local call status
-  call=$(mktemp -d -p "$SCRATCH")
-  cat > "$call/in"
-  printf '%s\0' "$@" > "$call/words"
-  env -0 > "$call/environment"
-  mkfifo "$call/status"
-  echo "$call" > "$SCRATCH/calls"
-  read -r status < "$call/status"
-  cat "$call/out"
-  cat "$call/err" >&2
-  return "$status"
-}
+# shellcheck source=tests/compatibility/command-server.sh
+. "${BASH_SOURCE[0]%/*}/../command-server.sh"
+
+moldau() { run_command "$@"; }
 
 kafka() { moldau "kafka-$1" --bootstrap-server "$MOLDAU_BROKERS" "${@:2}"; } # TOOL ARGUMENT...
 

@@ -2,8 +2,7 @@
 # delayed job whose queue has never had a worker, and records of the registry's converter. Beside it lies the state of a
 # Streams application, with a restored store of large values and an outdated global store.
 
-FILES=$(cd -P "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-
+# The script `downgrade` runs this with the current build.
 store() { # DIRECTORY
   HTTP=http://127.0.0.1:$(free_port)
   start_node "$1" "moldau.http.listeners=$HTTP" offsets.topic.num.partitions=1 offsets.retention.minutes=5256000 \
@@ -11,9 +10,9 @@ store() { # DIRECTORY
     log.retention.ms=-1 log.cleaner.backoff.ms=500 log.cleaner.io.max.bytes.per.second=500000
   moldau topic create damaged documents prices rows
   moldau topic create profiles -c segment.bytes=1048576
-  moldau apply "$FILES/cluster.yaml"
+  moldau apply "$RECIPE/cluster.yaml"
   echo later | moldau produce mail.jobs -H at=2036-06-01T00:00:00Z
-  run_program Rows "$HTTP" | moldau produce rows -f '%k{hex} %v{hex}\n'
+  run_program "$RECIPE/Rows.java" "$HTTP" | moldau produce rows -f '%k{hex} %v{hex}\n'
   store_streams "$1"
   large_records 600 250 | moldau produce profiles -f '%k %v\n' -z none
   store_corruption "$1"
@@ -29,25 +28,12 @@ large_records() { # COUNT KEYS
   for number in $(seq "$1"); do printf '%d %09000d\n' $((number % $2)) "$number"; done
 }
 
-# Unlike `moldau run`, this gives the program RocksDB and Connect's API.
-run_program() ( # NAME ARGUMENT...
-  local jars=$PWD/tools/cli/target/dist/lib
-  MOLDAU_HOME=$(cd "$FILES/../../../.." && pwd)
-  # shellcheck source=bin/launch.sh
-  . "$MOLDAU_HOME/bin/launch.sh"
-  # shellcheck source=.ci/public-api.sh
-  . "$MOLDAU_HOME/.ci/public-api.sh"
-  find_jdk
-  timeout 300 "$JDK/bin/java" -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
-    -cp "${MOLDAU_LIB:-$jars}/*:$(class_path_of provided)" "$FILES/$1.java" "${@:2}"
-)
-
 store_streams() { # DIRECTORY
   large_records 40 40 | moldau produce documents -f '%k %v\n'
   produce_numbers prices 1 6
-  run_program Catalog "$ADDRESS" "$SCRATCH/first-run"
+  run_program "$RECIPE/Catalog.java" "$ADDRESS" "$SCRATCH/first-run"
   # Only a restoration writes LZ4 blocks.
-  run_program Catalog "$ADDRESS" "$1/streams"
+  run_program "$RECIPE/Catalog.java" "$ADDRESS" "$1/streams"
   grep -qa LZ4 "$1"/streams/catalog/*/rocksdb/documents/*.sst
   # The application would leave this empty file if it fell behind the topic's start while it runs.
   moldau topic trim prices --before 3 --yes
@@ -73,7 +59,7 @@ read_back() { # DIRECTORY
   moldau consume damaged mail.jobs rows --from-beginning --exit --decode -f '%t %o %k %v\n' | sort
   echo "profiles $(records profiles -f '%k %v\n' | last_value_of_each_key | digest)"
   for part in key value; do echo "rows-$part $(moldau schema get rows-$part | tr -d ' \n' | digest)"; done
-  echo "apply: $(moldau apply "$FILES/cluster.yaml" --prune --dry-run)"
+  echo "apply: $(moldau apply "$RECIPE/cluster.yaml" --prune --dry-run)"
   grep -qa SPOILED "$1"/data/damaged-0/*.log.corrupt && echo 'the corrupt bytes are kept'
-  run_program Catalog "$ADDRESS" "$1/streams" | grep '^store '
+  run_program "$RECIPE/Catalog.java" "$ADDRESS" "$1/streams" | grep '^store '
 }

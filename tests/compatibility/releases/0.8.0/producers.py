@@ -1,6 +1,6 @@
-"""The producers of the recipe: python3 producers.py STEP HOST:PORT.
+"""Repeats requests of the producers that have written the data: python3 producers.py HOST:PORT.
 
-They write the protocol themselves, because no library repeats a request at will.
+It writes the protocol itself, because no library repeats a request at will.
 """
 import socket
 import struct
@@ -10,10 +10,10 @@ import time
 METER, TILL = 7001, 7002
 # This is in 2036, so that no producer expires.
 MOMENT_MS = 2096000000000
-PRODUCE, FETCH, FIND_COORDINATOR, INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN, END_TXN = 0, 1, 10, 22, 24, 26
+PRODUCE, FETCH, INIT_PRODUCER_ID = 0, 1, 22
 RETRIABLE = {3, 5, 6, 14, 15, 16, 51, 56}
 
-host, port = sys.argv[2].split(':')
+host, port = sys.argv[1].split(':')
 link = socket.create_connection((host, int(port)), 60)
 responses = link.makefile('rb')
 
@@ -57,13 +57,13 @@ def succeeded(fields: tuple) -> tuple:
     return fields
 
 
-def write(topic: str, producer: int, sequence: int, value: str, transaction: str | None = None) -> tuple:
+def write(topic: str, producer: int, sequence: int, value: str) -> tuple:
     record = b'\0\0\0\1' + varint(2 * len(value)) + value.encode() + b'\0'
     moment = MOMENT_MS + 1000 * sequence
-    checked = struct.pack('>hiqqqhii', 16 if transaction else 0, 0, moment, moment, producer, 0, sequence, 1)
+    checked = struct.pack('>hiqqqhii', 0, 0, moment, moment, producer, 0, sequence, 1)
     checked += varint(2 * len(record)) + record
     batch = struct.pack('>qiibI', 0, len(checked) + 9, -1, 2, crc32c(checked)) + checked
-    body = text(transaction) + struct.pack('>hii', -1, 10000, 1) + text(topic) + struct.pack('>iii', 1, 0, len(batch))
+    body = text(None) + struct.pack('>hii', -1, 10000, 1) + text(topic) + struct.pack('>iii', 1, 0, len(batch))
     return ask(PRODUCE, 3, body + batch, 14 + len(topic), '>hq')
 
 
@@ -86,49 +86,9 @@ def id_of_clerk() -> int:
     return succeeded(ask(FETCH, 4, body, 24, '>h67xq'))[1]
 
 
-def begin(clerk: int, first: int, word: str) -> None:
-    body = text('clerk') + struct.pack('>qhi', clerk, 0, 1) + text('ledger') + struct.pack('>ii', 1, 0)
-    succeeded(ask(ADD_PARTITIONS_TO_TXN, 1, body, 24, '>h'))
-    for sequence in range(first, first + 5):
-        succeeded(write('ledger', clerk, sequence, f'{word} {sequence}', 'clerk'))
-
-
-def end(clerk: int, commits: bool) -> None:
-    succeeded(ask(END_TXN, 1, text('clerk') + struct.pack('>qh?', clerk, 0, commits), 4, '>h'))
-
-
-def fill_segments() -> None:
-    for sequence in range(4):
-        succeeded(write_reading(sequence))
-
-
-def leave_transaction_open() -> None:
-    succeeded(ask(FIND_COORDINATOR, 1, text('clerk') + b'\1', 4, '>h'))
-    clerk = succeeded(init_clerk(-1, -1))[1]
-    begin(clerk, 0, 'committed')
-    end(clerk, commits=True)
-    begin(clerk, 5, 'aborted')
-    end(clerk, commits=False)
-    begin(clerk, 10, 'aborted later')
-    for sequence in range(10):
-        succeeded(write_sale(sequence))
-
-
-def finish_transactions() -> None:
-    clerk = id_of_clerk()
-    end(clerk, commits=False)
-    begin(clerk, 15, 'committed later')
-    end(clerk, commits=True)
-    assert init_clerk(clerk, 0) == (0, clerk, 1)
-
-
-def retry() -> None:
-    print('a retry from before the resume point: error %d, offset %d' % write_sale(8))
-    print('a retry of a lost batch: error %d' % write_reading(1)[0])
-    print('a retry of the batch after it: error %d, offset %d' % write_reading(2))
-    clerk = id_of_clerk()
-    error, producer, epoch = init_clerk(clerk, 0)
-    print(f'a producer that has missed its epoch: error {error}, same id {producer == clerk}, epoch {epoch}')
-
-
-{step.__name__: step for step in (fill_segments, leave_transaction_open, finish_transactions, retry)}[sys.argv[1]]()
+print('a retry from before the resume point: error %d, offset %d' % write_sale(8))
+print('a retry of a lost batch: error %d' % write_reading(1)[0])
+print('a retry of the batch after it: error %d, offset %d' % write_reading(2))
+clerk = id_of_clerk()
+error, producer, epoch = init_clerk(clerk, 0)
+print(f'a producer that has missed its epoch: error {error}, same id {producer == clerk}, epoch {epoch}')

@@ -3,7 +3,6 @@ package moldau.trials.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -205,11 +204,7 @@ class ClusterInUseTest {
 
     @Test
     void aBackupOfAnEarlierReleaseIsRestoredWhole(@TempDir Path home) throws IOException, InterruptedException {
-        Process release = new ProcessBuilder("../compatibility/release", "data", "0.4.0")
-                .redirectError(home.resolve("release.log").toFile()).start();
-        String archive = release.inputReader().readLine() + "/node.tar.gz";
-        assumeTrue(release.waitFor() != 3, "this clone lacks the commit of 0.4.0");
-        assertEquals(0, release.exitValue(), Files.readString(home.resolve("release.log")));
+        String archive = "../compatibility/releases/0.4.0/node.tar.gz";
         assertEquals(0, new ProcessBuilder("tar", "-xzf", archive, "-C", backups.toString(), "./backup").start()
                 .waitFor());
         try (var fresh = new Site(home, Map.of())) {

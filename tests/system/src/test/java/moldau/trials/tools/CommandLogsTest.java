@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.cli.Main;
+import moldau.cli.options.CommandNames;
 import moldau.cli.terminal.Terminal;
 import moldau.test.Moldau;
 import moldau.trials.kit.JavaCommand;
@@ -37,7 +38,7 @@ class CommandLogsTest {
         try (Moldau broker = Moldau.start(); Stream<Path> scripts = Files.list(Path.of("../../bin"))) {
             Stream<String> ofKafka = scripts.map(each -> each.getFileName().toString().replace(".sh", ""))
                     .filter(each -> each.startsWith("kafka-"));
-            Stream<String> all = Stream.concat(Files.lines(Path.of("../compatibility/commands.txt")), ofKafka);
+            Stream<String> all = Stream.concat(ownCommands(), ofKafka);
             List<String> lines = Stream.concat(CONNECTING.stream(), all.filter(each -> !each.matches(LEFT_OUT)))
                     .map(each -> each + " --bootstrap-server " + broker.bootstrapServers() + " --command-config "
                             + settings).toList();
@@ -56,6 +57,12 @@ class CommandLogsTest {
             assertEquals(lines.size(), logged.stream().filter(each -> each.contains(PROVOKED)).count());
             assertTrue(logged.stream().anyMatch(each -> each.contains("metadata.max.age.ms")), logged::toString);
         }
+    }
+
+    private static Stream<String> ownCommands() {
+        return CommandNames.all().stream().flatMap(command -> Stream.concat(
+                CommandNames.needsVerb(command) ? Stream.empty() : Stream.of(command),
+                CommandNames.verbsOf(command).stream().map(verb -> command + " " + verb)));
     }
 
     private static List<String> logLines(Path file) throws Exception {

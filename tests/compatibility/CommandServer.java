@@ -1,5 +1,4 @@
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -8,11 +7,12 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import moldau.cli.Main;
+import moldau.cli.terminal.Terminal;
 
-/// Runs the commands of any release in one JVM, because a JVM for each of several hundred would take minutes.
+/// Runs commands in one JVM, because a JVM for each of several hundred would take minutes.
 ///
-/// `commands.sh` writes the name of a directory into a named pipe. That directory has the command's `words`, its
+/// `command-server.sh` writes the name of a directory into a named pipe. That directory has the command's `words`, its
 /// `environment` and its input `in`, and gets `out`, `err` and finally `status`.
 public final class CommandServer {
     private static final int CRASHED = 70;
@@ -41,23 +41,12 @@ public final class CommandServer {
                 var err = new PrintStream(call.resolve("err").toFile())) {
             try {
                 return words.getFirst().equals("parquet") ? printParquet(words.get(1), out)
-                        : runCommand(words, environment, in, out, err);
-            } catch (ReflectiveOperationException | SQLException e) {
+                        : Main.run(new Terminal(in, out, err, environment, false, false, false), words);
+            } catch (RuntimeException | SQLException e) {
                 e.printStackTrace(err);
                 return CRASHED;
             }
         }
-    }
-
-    /// Uses reflection, because `Terminal` is in another package in the first releases.
-    private static int runCommand(List<String> words, Map<String, String> environment, InputStream in, PrintStream out,
-            PrintStream err) throws ReflectiveOperationException {
-        var run = List.of(Class.forName("moldau.cli.Main").getMethods()).stream()
-                .filter(method -> method.getName().equals("run")).findFirst().orElseThrow();
-        Object terminal = run.getParameterTypes()[0].getConstructor(InputStream.class, PrintStream.class,
-                PrintStream.class, Map.class, boolean.class, boolean.class, boolean.class)
-                .newInstance(in, out, err, environment, false, false, false);
-        return (int) run.invoke(null, terminal, words);
     }
 
     /// Prints the columns and rows of a file as plain DuckDB reads them.
