@@ -23,7 +23,7 @@ import moldau.server.Server;
 /// `moldau tour HOST:PORT`, hidden too, is the command meant: what users do most, in one process.
 public final class Training {
     /// What users do first; the commands are started the same way.
-    private static final List<String> TOUR = List.of("topic create tour -p 2", "topics",
+    private static final List<String> TOUR = List.of("topic create tour -p 2", "topics", "topics -o json",
             "topic describe tour", "produce tour", "consume tour --from-beginning --exit",
             "consume tour -g app --from-beginning --exit", "groups", "group describe app",
             "kafka-topics --list", "kafka-topics --describe --topic tour",
