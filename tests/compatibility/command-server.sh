@@ -12,7 +12,8 @@ start_command_server() { # WORKING_DIRECTORY
   exec 7<> "$SCRATCH/calls"
   # shellcheck disable=SC2086
   (cd "$1" && exec "$JDK/bin/java" $JAVA_FLAGS -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 \
-    "-Djava.io.tmpdir=$SCRATCH" -cp "$LIB/moldau-cli.jar:$LIB/sql/*" "$source" "$SCRATCH/calls" > /dev/null) &
+    "-Djava.io.tmpdir=$SCRATCH" -cp "$LIB/moldau-cli.jar:$LIB/sql/*" "$source" "$SCRATCH/calls") \
+    > "$SCRATCH/commands.log" 2>&1 &
 }
 
 # The input is read first, so the commands of a pipeline run in order.
@@ -25,7 +26,7 @@ run_command() { # WORD...
   mkfifo "$call/status"
   {
     echo "$call" > "$SCRATCH/calls"
-    read -r -t 180 status || { echo "gave up waiting for: moldau $*" >&2; return 124; }
+    read -r -t 180 status || { echo "gave up waiting for: moldau $*" && tail "$SCRATCH/commands.log"; return 124; } >&2
   } <> "$call/status"
   cat "$call/out"
   cat "$call/err" >&2
